@@ -259,11 +259,9 @@ final class InboundSession extends ByteToMessageDecoder {
     private void welcome(ChannelHandlerContext ctx, Hello hello) {
         node.sessions().opened(hello.from(), hello.shard(), ctx.channel());
         FrameWriter frame = new FrameWriter();
-        Hello.writeStore(wire.self().id(), frame.begin(Frames.WELCOME, wire.nowMillis()));
-        frame.body().int64(hello.session());
-        Hello.writeLives(node.lives().lives(hello.from()), frame.body());
-        frame.body().varint(MessageCodec.LEVEL); // nodes of the first release do not read so far
-        frame.body().varint(SILENCE_MILLIS_MAX);
+        SessionLives lives = node.lives().lives(hello.from());
+        new Welcome(wire.self().id(), hello.session(), lives, MessageCodec.LEVEL, SILENCE_MILLIS_MAX)
+                .write(frame.begin(Frames.WELCOME, wire.nowMillis()));
         closeAfterSilence(ctx, SILENCE_MILLIS_MAX);
         frame.writeTo(ctx.channel());
         node.callers().accept(hello, ctx.channel().remoteAddress());

@@ -4,7 +4,6 @@ import dev.stator.node.message.Message;
 import dev.stator.node.message.SessionLives;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
-import dev.stator.ring.StoreId;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -176,15 +175,15 @@ final class OutboundSession extends ByteToMessageDecoder {
         } else if (type == Frames.REFUSED) {
             refused(ctx, Refusal.read(body));
         } else if (type == Frames.WELCOME && !isOpen) {
-            StoreId store = Hello.readStore(body);
-            if (!store.equals(hello.to()) || body.int64() != hello.session()) {
+            Welcome welcome = Welcome.read(body);
+            if (!welcome.store().equals(hello.to()) || welcome.session() != hello.session()) {
                 wire.count(WireEvent.REFUSED_STORE);
-                problem = "answered by store " + store;
+                problem = "answered by store " + welcome.store();
                 ctx.close();
-            } else if (isLatestLife(ctx, Hello.readLives(body))) {
+            } else if (isLatestLife(ctx, welcome.lives())) {
                 isOpen = true;
-                level = body.remaining() == 0 ? 0 : body.count(Integer.MAX_VALUE);
-                silenceMillisMax = body.remaining() == 0 ? 0 : body.count(Integer.MAX_VALUE);
+                level = welcome.level();
+                silenceMillisMax = welcome.silenceMillisMax();
                 if (peer != null) {
                     peer.opened();
                 }

@@ -47,7 +47,7 @@ final class MessageCodecTest {
         assertThat(kinds).containsAll(leavesOf(Message.class)); // a new kind of message needs a line in RandomMessages
     }
 
-    private static Set<Class<?>> leavesOf(Class<?> type) {
+    static Set<Class<?>> leavesOf(Class<?> type) {
         Class<?>[] permitted = type.getPermittedSubclasses();
         if (permitted == null) {
             return Set.of(type);

@@ -1,0 +1,240 @@
+package dev.stator.node.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Condition;
+import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Fence;
+import dev.stator.node.message.Gossip;
+import dev.stator.node.message.Groups;
+import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.Life;
+import dev.stator.node.message.LinkProfile;
+import dev.stator.node.message.LinkReply;
+import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.MemberRecord;
+import dev.stator.node.message.PageRequest;
+import dev.stator.node.message.Profile;
+import dev.stator.node.message.PurgeStep;
+import dev.stator.node.message.Reply;
+import dev.stator.node.message.Request;
+import dev.stator.node.message.RequestId;
+import dev.stator.node.message.RingMessage;
+import dev.stator.node.message.RingVersion;
+import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.Sweep;
+import dev.stator.node.message.TableDigest;
+import dev.stator.node.message.TreeRequest;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.Actor;
+import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.LeafSum;
+import dev.stator.node.version.Sibling;
+import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.Endpoint;
+import dev.stator.ring.Key;
+import dev.stator.ring.Member;
+import dev.stator.ring.Placement;
+import dev.stator.ring.RingEpoch;
+import dev.stator.ring.RingState;
+import dev.stator.ring.StoreId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The values of the recorded frames, by name. The fields of a value differ, so that two cannot change places unnoticed.
+ * A field that a release adds has here the value that its absence means, and gets a further sample.
+ */
+final class FrameSamples {
+    static final LinkProfile PROFILE = new LinkProfile(256, true, 301, false, false, 1_800_000_000_001L);
+
+    private static final RequestId ID = new RequestId(0x0102030405060708L);
+    private static final Fence FENCE = new Fence(302, 303);
+    private static final Key KEY = Key.of("cart/ä");
+    private static final Key OTHER_KEY = Key.of("dish");
+    private static final LeafSum SUM = new LeafSum(-304, 305);
+    private static final List<TreeRequest.KeySum> SUMS = List.of(new TreeRequest.KeySum(KEY, SUM));
+    private static final Endpoint ENDPOINT = new Endpoint("localhost", 8443, 7000);
+    private static final Life LIFE = new Life(306, -307);
+    private static final SessionLives LIVES = new SessionLives(LIFE, new Life(308, 309));
+    private static final byte[] BYTES = {0, -1, 'v'};
+    private static final KeyState STATE = state();
+    private static final List<Reply.KeyRecord> RECORDS = List.of(new Reply.KeyRecord(KEY, STATE));
+
+    record Ping(SessionLives lives) {}
+
+    record Pong(SessionLives lives) {}
+
+    private final Map<String, Object> samples = new TreeMap<>();
+
+    private FrameSamples() {}
+
+    static Map<String, Object> all() {
+        FrameSamples all = new FrameSamples();
+        all.handshake();
+        all.replicas();
+        all.forwards();
+        all.partitions();
+        all.rings();
+        all.gossip();
+        all.links();
+        return all.samples;
+    }
+
+    private void handshake() {
+        add(new Hello(Hello.PROTOCOL, "cluster", store(1), store(2), -400, 401, ENDPOINT, LIVES));
+        add(new Welcome(store(2), -400, LIVES, 1, 60_000));
+        addEach(
+                Refusal.Reason.values(),
+                reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? LIFE : Life.UNKNOWN));
+        add(new Ping(LIVES));
+        add(new Pong(LIVES));
+    }
+
+    private void replicas() {
+        add(new Request.Read(ID, FENCE, KEY, 400, -401));
+        add(new Request.Ask(ID, FENCE, KEY, 400));
+        add(new Request.Write(ID, FENCE, KEY, 400, STATE, true));
+        add(new Request.Hint(ID, FENCE, KEY, 400, STATE));
+        add(new Reply.State(ID, STATE.withoutBytes()));
+        add(new Reply.Same(ID));
+        add(new Reply.Kept(ID));
+        add(new Reply.NeedWhole(ID));
+        addEach(Reply.Reason.values(), reason -> new Reply.Refused(ID, reason, 400));
+    }
+
+    private void forwards() {
+        CausalContext context = CausalContext.of(STATE);
+        Condition match = new Condition(Condition.Test.MATCH, List.of("\"x\"", "\"y\""));
+        Condition absent = new Condition(Condition.Test.NONE_MATCH, List.of());
+        ClientWrite put = ClientWrite.put(KEY, "text/plain", BYTES, "id", Optional.of(context), match);
+        ClientWrite create = ClientWrite.put(KEY, "", BYTES, "id", Optional.empty(), absent);
+        ClientWrite delete = ClientWrite.delete(KEY, "id", Optional.empty(), Condition.NONE);
+        add("put", new Request.Forward(ID, 400, 402, 401, true, false, false, put.takenInAt(403)));
+        add("create", new Request.Forward(ID, 400, 402, 401, false, true, false, create));
+        add("delete", new Request.Forward(ID, 400, 402, 401, false, false, true, delete));
+        add(new Reply.NotMe(ID, Reply.Reason.NOT_OWNER, 400));
+        for (WriteOutcome outcome : List.of(
+                new WriteOutcome.Written(context, new WriteIdentity(-400), 4, 2, 1, 3),
+                new WriteOutcome.NothingToDelete(2),
+                new WriteOutcome.ConditionFailed(),
+                new WriteOutcome.TooManySiblings(400, 401),
+                new WriteOutcome.Indeterminate(1, 2))) {
+            add(outcome.getClass().getSimpleName(), new Reply.Outcome(ID, outcome));
+        }
+        addEach(WriteOutcome.Why.values(), why -> new Reply.Outcome(ID, new WriteOutcome.Rejected(why, 1, 2)));
+    }
+
+    private void partitions() {
+        add(new TreeRequest.CompareLeaves(ID, FENCE, 400, SUM));
+        add(new TreeRequest.CompareKeys(ID, FENCE, 400, 41, Optional.of(OTHER_KEY), SUMS, true));
+        add(new TreeRequest.ComparePast(ID, FENCE, 400, KEY, SUM, STATE.known(), true));
+        add(new TreeRequest.CompareTombstones(ID, FENCE, 400, 0, PurgeStep.COMPARE, SUMS));
+        addEach(PurgeStep.values(), step -> new TreeRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
+        add(new PageRequest(ID, FENCE, 400, Optional.empty()));
+        add(new KeysRequest(ID, FENCE, 400, 401, Optional.of(KEY), Optional.of(OTHER_KEY), 402, true));
+        add(new Reply.Leaves(ID, Map.of(41, SUM)));
+        add(new Reply.Differences(ID, List.of(KEY), Optional.of(OTHER_KEY)));
+        add(new Reply.Objections(ID, 400, List.of(KEY, OTHER_KEY)));
+        add(new Reply.Page(ID, RECORDS, true));
+        add(new Reply.Keys(ID, RECORDS, Optional.of(OTHER_KEY)));
+    }
+
+    private void rings() {
+        List<Member> members = List.of(
+                new Member(store(1), "n1", "a", 200, Member.State.ACTIVE, ENDPOINT),
+                new Member(store(2), "n2", "b", 201, Member.State.ACTIVE, new Endpoint("localhost", 8444, 7001)));
+        List<Placement> placements = Collections.nCopies(16, Placement.stable(7, List.of(store(2), store(1))));
+        add(new RingMessage.Announce(400, -401));
+        add(new RingMessage.Pull(400));
+        add(new RingMessage.Push(
+                new RingState("cluster", new RingEpoch(400), 2, members, placements, Set.of(store(3)))));
+    }
+
+    private void gossip() {
+        MemberRecord sender = member(1, MemberRecord.State.ALIVE, DiskState.OK);
+        List<MemberRecord> news = List.of(member(2, MemberRecord.State.SUSPECT, DiskState.OK));
+        add(new Gossip.PingRequest(400, store(4), sender, news));
+        add(new Gossip.Ack(400, sender, news, -401));
+        add(new Gossip.Nack(400, sender, news));
+        add(new Gossip.Digest(400, sender, TableDigest.of(news)));
+        add(new Gossip.Differences(400, sender, List.of(0, 7, 255), true, news));
+        addEach(DiskState.values(), disk -> new Gossip.Ping(400, member(1, MemberRecord.State.ALIVE, disk), news));
+        addEach(
+                MemberRecord.State.values(),
+                state -> new Gossip.News(400, sender, List.of(member(2, state, DiskState.OK))));
+    }
+
+    private void links() {
+        add(new LinkRequest.Hello());
+        add(new LinkRequest.States(RECORDS));
+        add(new LinkRequest.Leaves(400));
+        addEach(PurgeStep.values(), step -> new LinkRequest.Tombstones(400, -401, step, SUMS));
+        add(new LinkReply.Welcome(new LinkProfile(512, false, 400, true, false, 1_800_000_000_002L)));
+        addEach(LinkReply.Outcome.values(), outcome -> new LinkReply.Outcomes(List.of(outcome)));
+        add(new LinkReply.Sums(Map.of(41, SUM)));
+        add(new LinkReply.Objections(List.of(KEY, OTHER_KEY)));
+        add(new LinkReply.Refused("why"));
+        add(new LinkReply.Failed("why"));
+    }
+
+    private <E extends Enum<E>> void addEach(E[] constants, Function<E, Object> sample) {
+        for (E constant : constants) {
+            add(constant.name(), sample.apply(constant));
+        }
+    }
+
+    private void add(Object sample) {
+        add("", sample);
+    }
+
+    private void add(String variant, Object sample) {
+        String type = sample.getClass()
+                .getName()
+                .replaceFirst(".*\\.(FrameSamples\\$)?", "")
+                .replace('$', '.');
+        String name = variant.isEmpty() ? type : type + "/" + variant;
+        assertThat(samples.put(name, sample)).as("another sample named " + name).isNull();
+    }
+
+    /** A value with a lifetime beside a tombstone, which has replaced another value. */
+    private static KeyState state() {
+        String expiring = TtlParameter.added("text/plain", 60_000);
+        long hash = WriteIdentity.hash(BYTES);
+        KeyState.Put first = KeyState.EMPTY.put(
+                CausalContext.EMPTY, Sibling.value(new WriteIdentity(-310), 311, "", hash, BYTES), new Actor(312, 313));
+        return first.state()
+                .put(
+                        CausalContext.EMPTY,
+                        Sibling.value(new WriteIdentity(314), 315, expiring, hash, BYTES),
+                        new Actor(312, 313))
+                .state()
+                .put(first.ack(), Sibling.tombstone(new WriteIdentity(316), 317), new Actor(318, 319))
+                .state();
+    }
+
+    private static MemberRecord member(int number, MemberRecord.State state, DiskState disk) {
+        return new MemberRecord(
+                store(number),
+                LIFE,
+                320,
+                state,
+                state == MemberRecord.State.SUSPECT ? List.of(store(3)) : List.of(),
+                new Profile(ENDPOINT, disk),
+                new RingVersion(321, -322),
+                new Sweep(324, 323),
+                new Groups(new Life(325, 326), 327, 328, 329));
+    }
+
+    private static StoreId store(int number) {
+        return new StoreId(330, number);
+    }
+}
