@@ -92,6 +92,8 @@ quick_nodes() {
       '    "url" : "'*) if [ -n "$runs" ]; then line=${line#*: \"} && nodes+=("${line%\",}"); fi ;;
     esac
   done < "$data/cluster.json"
+  local place=${ca%/tls/ca.crt}
+  [ ! -d "$place" ] || [ "$place" -ef "$data" ] || return 1 # the file of a copy names the nodes of its original
   [ -n "$ca" ] && [ ${#nodes[@]} -gt 0 ]
 }
 

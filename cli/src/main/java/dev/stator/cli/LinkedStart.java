@@ -60,8 +60,7 @@ final class LinkedStart {
             String[] parts = word.split("=", 2);
             ClusterDirectory directory =
                     parts.length == 2 ? new ClusterDirectory(Path.of(parts[1])) : data.below(prefix + word);
-            if (!names.add(parts[0])
-                    || !roots.add(directory.root().toAbsolutePath().normalize())) {
+            if (!names.add(parts[0]) || !roots.add(directory.realPath())) {
                 throw new Misuse("--links names a store twice: '" + word + "'");
             }
             boolean isRunning = LocalCommands.isRunning(directory);
@@ -78,8 +77,8 @@ final class LinkedStart {
     }
 
     /** Links and starts the stores. A start that fails, or a signal, stops the stores that this command has started. */
-    void run(boolean isDetached) throws Failure, InterruptedException {
-        LocalLinks.link(stores);
+    void run(boolean isDetached, boolean areOriginals) throws Failure, InterruptedException {
+        LocalLinks.link(stores, areOriginals);
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         for (LocalLinks.Store store : stores) {
             String yaml = starting.get(store.directory());
@@ -89,7 +88,7 @@ final class LinkedStart {
                 Detached.start(store.directory(), yaml, out, supervisors::add);
             }
         }
-        awaitLinks();
+        awaitLinks(areOriginals);
         if (isDetached) {
             supervisors.clear();
         }
@@ -101,12 +100,12 @@ final class LinkedStart {
     }
 
     /** Waits a while for links to be in step, and prints the others. The stores serve without them. */
-    private void awaitLinks() throws Failure, InterruptedException {
+    private void awaitLinks(boolean areOriginals) throws Failure, InterruptedException {
         long begun = System.nanoTime();
         for (LocalLinks.Store store : stores) {
             ClusterFile cluster = ClusterFile.read(store.directory());
             List<LinkReport> links = ClusterStatus.read(cluster).links();
-            while (links.stream().filter(LinkedStart::isSettled).count() < stores.size() - 1
+            while (links.stream().filter(link -> isSettled(link, areOriginals)).count() < stores.size() - 1
                     && System.nanoTime() - begun < CONNECT_MAX.toNanos()) {
                 Thread.sleep(POLL_MILLIS);
                 links = ClusterStatus.read(cluster).links();
@@ -117,8 +116,9 @@ final class LinkedStart {
         }
     }
 
-    private static boolean isSettled(LinkReport link) {
-        return link.state() == LinkReport.State.InStep || link.state() == LinkReport.State.Paused;
+    /** The nodes of a former copy report a pause until they have read their links again. */
+    private static boolean isSettled(LinkReport link, boolean areOriginals) {
+        return link.state() == LinkReport.State.InStep || link.state() == LinkReport.State.Paused && !areOriginals;
     }
 
     private void stop() {

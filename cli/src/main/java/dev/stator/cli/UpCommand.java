@@ -51,14 +51,22 @@ final class UpCommand extends Subcommand {
                     + " them: each gets the writes of the others. NAME=DIR names a store that exists elsewhere.")
     private @Nullable String links;
 
+    @Option(
+            names = "--original",
+            description = "With --links: directories that were copied or moved replace their originals for good.")
+    private boolean original;
+
     @Override
     public Integer call() throws Exception {
         if (links != null) {
             Optional<String> given = file == null
                     ? Optional.empty()
                     : Optional.of(TextFile.read(file, terminal().in()));
-            new LinkedStart(links, given, data, terminal().out()).run(detach);
+            new LinkedStart(links, given, data, terminal().out()).run(detach, original);
             return 0;
+        }
+        if (original) {
+            throw new Misuse("--original needs --links; 'stator status' of the copy shows the whole command");
         }
         String yaml;
         KeyValueStore store;

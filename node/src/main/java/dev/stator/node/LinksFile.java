@@ -26,22 +26,22 @@ import java.util.TreeSet;
  *              "paused": false, "sweep": 12, "restored": false}]}
  * </pre>
  *
- * The operator adds its store's "namespace", so that a copy of the store elsewhere sends nothing to these stores.
+ * The operator adds its store's "namespace". The command adds "copy" in a directory that was copied or moved.
+ *
+ * @param copy why this store counts as a copy of the linked one, and what to do; empty in the original
  */
-record LinksFile(List<LinkedStore> stores, List<LinkTarget> targets, Set<String> unknownFields) {
-    static final LinksFile NONE = new LinksFile(List.of(), List.of(), Set.of());
+record LinksFile(List<LinkedStore> stores, List<LinkTarget> targets, Set<String> unknownFields, String copy) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static final LinksFile NONE = new LinksFile(List.of(), List.of(), Set.of(), "");
 
     /** Stands in for a file that was never readable. As with any paused link, no deleted key is purged. */
     static final LinksFile UNREADABLE =
-            new LinksFile(List.of(new LinkedStore("unknown", "?", true, 0, false)), List.of(), Set.of());
+            new LinksFile(List.of(new LinkedStore("unknown", "?", true, 0, false)), List.of(), Set.of(), "");
 
     /** @throws IOException with the reason, if the content is no such file */
     static LinksFile parse(byte[] content, String ownClusterId, String ownHost) throws IOException {
-        JsonNode file = new ObjectMapper().readTree(content);
-        if (file.has("namespace")
-                && !ownHost.endsWith("." + file.get("namespace").asText() + ".svc")) {
-            throw new IOException("it was copied with its store from the namespace " + file.get("namespace"));
-        }
+        JsonNode file = JSON.readTree(content);
         JsonNode entries = file.path("stores");
         if (!entries.isArray()) {
             throw new IOException("it has no list 'stores'");
@@ -49,7 +49,7 @@ record LinksFile(List<LinkedStore> stores, List<LinkTarget> targets, Set<String>
         List<LinkedStore> stores = new ArrayList<>();
         List<LinkTarget> targets = new ArrayList<>();
         Set<String> ids = new HashSet<>(Set.of(ownClusterId));
-        Set<String> unknown = new TreeSet<>(fieldsBeside(file, "name", "namespace", "stores"));
+        Set<String> unknown = new TreeSet<>(fieldsBeside(file, "name", "namespace", "copy", "stores"));
         for (JsonNode entry : entries) {
             unknown.addAll(fieldsBeside(entry, "name", "clusterId", "address", "ca", "paused", "sweep", "restored"));
             LinkedStore store = new LinkedStore(
@@ -65,7 +65,20 @@ record LinksFile(List<LinkedStore> stores, List<LinkTarget> targets, Set<String>
             targets.add(new LinkTarget(
                     store.clusterId(), addresses(text(entry, "address")), authorities(text(entry, "ca"))));
         }
-        return new LinksFile(stores, targets, unknown);
+        LinksFile links = new LinksFile(stores, targets, unknown, "");
+        String namespace = file.path("namespace").asText();
+        if (!namespace.isEmpty() && !ownHost.endsWith("." + namespace + ".svc")) {
+            return links.ofCopy("this store was copied from the namespace " + namespace);
+        }
+        return file.has("copy") ? links.ofCopy(text(file, "copy")) : links;
+    }
+
+    /** A copy calls and trusts no store. Its links stay as paused ones, so that it can still replace its original. */
+    LinksFile ofCopy(String reason) {
+        List<LinkedStore> paused = stores.stream()
+                .map(store -> new LinkedStore(store.name(), store.clusterId(), true, store.sweep(), store.isRestored()))
+                .toList();
+        return new LinksFile(paused, List.of(), unknownFields, reason);
     }
 
     /** Unknown fields are no error, since a later operator may write them. */

@@ -14,10 +14,7 @@ import io.prometheus.client.GaugeMetricFamily;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +29,8 @@ final class LinksWatcher extends Collector {
     private final TlsContexts tls;
     private final NodeLinks links;
     private final LinkPort port;
-    private byte @Nullable [] content; // of the file in use
+    private volatile LinksFile used = LinksFile.NONE;
     private boolean isListening;
-    private Set<String> unknownFields = Set.of();
     private volatile String problem = "";
 
     LinksWatcher(NodeConfig config, Transport transport, TlsContexts tls, NodeLinks links) {
@@ -47,20 +43,17 @@ final class LinksWatcher extends Collector {
     /** Reads the file. Blocks, so shards must not call it. One thread at a time. */
     void check() {
         try {
-            byte[] next = Files.notExists(config.links()) ? null : Files.readAllBytes(config.links());
-            if (!Arrays.equals(next, content) || next == null && !problem.isEmpty()) {
-                use(
-                        next == null
-                                ? LinksFile.NONE
-                                : LinksFile.parse(next, config.settings().clusterId(), config.host()));
-                content = next;
+            boolean exists = !Files.notExists(config.links());
+            LinksFile next = exists ? read() : LinksFile.NONE;
+            if (!next.equals(used)) {
+                use(next);
             }
-            if (content != null && !isListening) {
+            if (exists && !isListening) {
                 listen();
             }
-            report(unknownFields.isEmpty() ? "" : "has unknown fields " + unknownFields);
+            report(next.unknownFields().isEmpty() ? "" : "has unknown fields " + next.unknownFields());
         } catch (IOException e) {
-            if (content == null && problem.isEmpty()) {
+            if (used.equals(LinksFile.NONE) && problem.isEmpty()) {
                 use(LinksFile.UNREADABLE);
             }
             report("cannot be used: "
@@ -71,7 +64,15 @@ final class LinksWatcher extends Collector {
     /** The links, each with what is wrong with the file. Any thread. */
     List<LinkSeen> seen() {
         String now = problem;
-        return links.seen().stream().map(link -> link.remarking(now)).toList();
+        return links.seen().stream()
+                .map(link -> link.remarking(used.copy()).remarking(now))
+                .toList();
+    }
+
+    private LinksFile read() throws IOException {
+        LinksFile file = LinksFile.parse(
+                Files.readAllBytes(config.links()), config.settings().clusterId(), config.host());
+        return PodAccount.isUnknown(config.links()) ? file.ofCopy(PodAccount.UNKNOWN) : file;
     }
 
     private void report(String what) {
@@ -83,7 +84,10 @@ final class LinksWatcher extends Collector {
     }
 
     private void use(LinksFile file) {
-        unknownFields = file.unknownFields();
+        used = file;
+        if (!file.copy().isEmpty()) {
+            log.warn("links are paused: {}", file.copy());
+        }
         tls.trustForLinks(file.targets().stream()
                 .flatMap(target -> target.authorities().stream())
                 .toList());
@@ -111,7 +115,7 @@ final class LinksWatcher extends Collector {
 
     @Override
     public List<MetricFamilySamples> collect() {
-        List<String> label = List.of("store");
+        List<String> label = List.of("link", "store"); // the chart's PodMonitor overwrites "store"
         GaugeMetricFamily lag = new GaugeMetricFamily(
                 "stator_link_lag_seconds",
                 "For how long the oldest key or comparison has waited for a linked store.",
@@ -121,7 +125,7 @@ final class LinksWatcher extends Collector {
         CounterMetricFamily sent =
                 new CounterMetricFamily("stator_link_sent_bytes", "Bytes of the requests to a linked store.", label);
         for (LinkSeen link : links.seen()) {
-            List<String> store = List.of(link.store().name());
+            List<String> store = List.of(link.store().name(), link.store().name());
             lag.addMetric(store, link.lagMillis() / 1e3);
             waiting.addMetric(store, (double) link.waitingKeys());
             sent.addMetric(store, (double) port.sentBytes(link.store().clusterId()));

@@ -42,13 +42,21 @@ class LinksFileTest {
                 .containsExactly("pause");
     }
 
-    @Test
-    void fileOfAnotherNamespaceIsRefused() throws IOException {
-        byte[] file = "{\"namespace\":\"shop\",\"stores\":[]}".getBytes(StandardCharsets.UTF_8);
+    @ParameterizedTest
+    @CsvSource({"namespace, shop, this store was copied from the namespace shop", "copy, it has moved, it has moved"})
+    void copyPausesItsLinksAndKnowsNoAddress(String field, String value, String reason) throws IOException {
+        LinksFile file = parseInTestShop(field, value);
 
-        assertThat(LinksFile.parse(file, "1", "cart-std-0.cart-nodes.shop.svc")).isEqualTo(LinksFile.NONE);
-        assertThatThrownBy(() -> LinksFile.parse(file, "1", "cart-std-0.cart-nodes.test-shop.svc"))
-                .hasMessageContaining("was copied");
+        assertThat(file.stores()).containsExactly(new LinkedStore("us", "2", true, 9, false));
+        assertThat(file.targets()).isEmpty();
+        assertThat(file.copy()).isEqualTo(reason);
+        assertThat(parseInTestShop("namespace", "test-shop").targets()).hasSize(1);
+    }
+
+    private LinksFile parseInTestShop(String field, String value) throws IOException {
+        String file = "{'%s':'%s','stores':[%s]}".formatted(field, value, entry().replace(":true", ":false"));
+        return LinksFile.parse(
+                file.replace('\'', '"').getBytes(StandardCharsets.UTF_8), "1", "cart-std-0.cart-nodes.test-shop.svc");
     }
 
     @ParameterizedTest

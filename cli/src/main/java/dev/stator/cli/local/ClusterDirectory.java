@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * cluster.json      the nodes and their addresses, for users and programs ({@link ClusterFile})
  * store.json        the last manifest of the cluster
  * ports.json        clusterId and the ports of each node, kept for the next start
+ * place.json        the real path of this directory at its last start ({@link Relocation})
  * ring.bin          the ring published last
  * supervisor.json   how to reach the supervisor, while there is one; supervisor.lock is held by it
  * tls/              two authorities and what they signed; links.json, in which nodes read the linked stores
@@ -81,6 +82,19 @@ public record ClusterDirectory(Path root) {
         return "'stator " + verb + " --data " + root + "'";
     }
 
+    /** Returns the absolute path without symbolic links, as far as it exists. */
+    public Path realPath() {
+        try {
+            return root.toFile().getCanonicalFile().toPath();
+        } catch (IOException e) {
+            return root.toAbsolutePath().normalize(); // the first use of a file reports what is wrong
+        }
+    }
+
+    boolean isSameAs(ClusterDirectory other) {
+        return realPath().equals(other.realPath());
+    }
+
     public Path clusterFile() {
         return root.resolve("cluster.json");
     }
@@ -91,6 +105,10 @@ public record ClusterDirectory(Path root) {
 
     Path portsFile() {
         return root.resolve("ports.json");
+    }
+
+    Path placeFile() {
+        return root.resolve("place.json");
     }
 
     Path ringFile() {

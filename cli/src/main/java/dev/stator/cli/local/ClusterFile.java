@@ -39,6 +39,19 @@ public record ClusterFile(String name, Path ca, List<Node> nodes) {
     }
 
     static Optional<ClusterFile> readIfPresent(ClusterDirectory directory) throws Failure {
+        Optional<ClusterFile> file = readAsWritten(directory);
+        return Relocation.isUnstartedCopy(directory) ? file.map(original -> original.stoppedIn(directory)) : file;
+    }
+
+    private ClusterFile stoppedIn(ClusterDirectory copy) {
+        List<Node> stopped = nodes.stream()
+                .map(node -> new Node(
+                        node.name(), OptionalLong.empty(), node.url(), node.admin(), copy.nodeData(node.name())))
+                .toList();
+        return new ClusterFile(name, LocalTls.ca(copy), stopped);
+    }
+
+    static Optional<ClusterFile> readAsWritten(ClusterDirectory directory) throws Failure {
         Path file = directory.clusterFile();
         Optional<JsonNode> json;
         try {

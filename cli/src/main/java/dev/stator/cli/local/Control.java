@@ -145,7 +145,7 @@ final class Control implements AutoCloseable {
 
     /** Returns the process of the supervisor, if it is alive. */
     static Optional<ProcessHandle> supervisor(ClusterDirectory directory) throws Failure {
-        return Documents.readJson(directory.supervisorFile())
+        return readFile(directory)
                 .flatMap(json -> ProcessHandle.of(json.path("pid").asLong()))
                 .filter(ProcessHandle::isAlive);
     }
@@ -156,7 +156,7 @@ final class Control implements AutoCloseable {
      * @return the reply, or empty if there is no supervisor
      */
     static Optional<String> ask(ClusterDirectory directory, Request request) throws Failure {
-        Optional<JsonNode> file = Documents.readJson(directory.supervisorFile());
+        Optional<JsonNode> file = readFile(directory);
         if (file.isEmpty()) {
             return Optional.empty();
         }
@@ -189,6 +189,12 @@ final class Control implements AutoCloseable {
         } catch (JsonProcessingException e) {
             throw new Failure("the supervisor sent an answer that is no JSON: " + line, e);
         }
+    }
+
+    private static Optional<JsonNode> readFile(ClusterDirectory directory) throws Failure {
+        return Relocation.isUnstartedCopy(directory)
+                ? Optional.empty()
+                : Documents.readJson(directory.supervisorFile());
     }
 
     private static BufferedReader reader(Socket socket) throws IOException {

@@ -46,6 +46,12 @@ record Identity(String clusterId, Map<String, NodePorts> ports) {
         return new Identity(clusterId, all);
     }
 
+    /** Gives each node ports that none has now. */
+    Identity withOtherPorts(FreePorts free) throws Failure {
+        ports.values().forEach(free::reserve);
+        return new Identity(clusterId, Map.of()).withPortsFor(ports.keySet(), free);
+    }
+
     void write(ClusterDirectory directory) throws Failure {
         Documents.write(directory.portsFile(), Documents.json(Map.of("clusterId", clusterId, "nodes", ports)));
     }

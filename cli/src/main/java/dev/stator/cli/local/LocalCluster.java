@@ -105,6 +105,9 @@ public final class LocalCluster {
 
     /** Returns the other process that has locked the directory. It takes no commands before the cluster serves. */
     static Optional<ProcessHandle> lockHolder(ClusterDirectory directory) throws Failure {
+        if (Relocation.isUnstartedCopy(directory)) {
+            return Optional.empty();
+        }
         String text = Documents.read(directory.supervisorLock()).orElse("");
         return ProcessHandle.allProcesses()
                 .filter(process -> text.startsWith(process.pid() + " ") && text.equals(lockText(process)))
@@ -134,6 +137,7 @@ public final class LocalCluster {
             progress.accept("stopping " + leftovers.size() + " nodes that a killed supervisor left behind");
             OrphanedNodes.end(leftovers);
         }
+        Relocation.prepare(directory);
         RingFile ring = new RingFile(directory);
         Set<String> leaving = leaving(ring.read(), store);
         Identity identity = identity(directory, store, leaving, progress);

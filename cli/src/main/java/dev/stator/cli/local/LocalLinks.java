@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -28,17 +29,27 @@ import java.util.stream.Collectors;
 public final class LocalLinks {
     private static final int PARTITIONS_FACTOR_MAX = 128;
 
+    /** The field of links.json that pauses all links. Nodes show its text in their status. */
+    private static final String COPY = "copy";
+
     private LocalLinks() {}
 
     /** A store under its name among the linked ones. It need not have been started yet. */
     public record Store(String name, ClusterDirectory directory, KeyValueStore manifest, boolean isRunning) {}
 
-    /** Names each of these stores in all others. Stores that cannot be linked so change nothing. */
-    public static void link(List<Store> stores) throws Failure {
+    /**
+     * Names each of these stores in all others. Stores that cannot be linked so change nothing.
+     *
+     * @param areOriginals whether copied or moved directories take the place of those that were linked
+     */
+    public static void link(List<Store> stores, boolean areOriginals) throws Failure {
         FreePorts free = new FreePorts(new SplittableRandom(), FreePorts::isFree);
         for (Store store : stores) {
             requirePossible(store);
-            requireAllOthers(store, stores);
+            if (!areOriginals) {
+                requireNoCopy(store.directory());
+            }
+            requireAllOthers(store, stores, areOriginals);
             for (Store earlier : stores.subList(0, stores.indexOf(store))) {
                 requireFit(earlier, store);
             }
@@ -51,17 +62,13 @@ public final class LocalLinks {
             ObjectNode linked = read(directory.linkedFile());
             for (Store other : stores) {
                 if (!other.name().equals(store.name())) {
-                    linked.withObjectProperty("directories")
-                            .put(
-                                    other.name(),
-                                    absolute(directory)
-                                            .relativize(absolute(other.directory()))
-                                            .toString());
+                    linked.withObjectProperty("directories").put(other.name(), relative(directory, other.directory()));
                     edit(other.directory(), links -> add(links.put("name", other.name()), store.name(), entry));
                 }
             }
             linked.put("name", store.name()).putIfAbsent("told", entry);
             Documents.write(directory.linkedFile(), Documents.json(linked));
+            edit(directory, links -> links.remove(COPY));
         }
     }
 
@@ -77,17 +84,30 @@ public final class LocalLinks {
         }
     }
 
+    private static void requireNoCopy(ClusterDirectory directory) throws Failure {
+        ObjectNode links = read(directory.linksFile());
+        if (!links.path("stores").isEmpty()
+                && (links.has(COPY) || Relocation.formerPlace(directory).isPresent())) {
+            throw new Failure(directory.root() + " was copied or moved: " + directory.command("up")
+                    + " starts it with paused links. If it replaces the original for good, add --original");
+        }
+    }
+
     /** A store that is left out would stop all purges, and one whose name another takes would be given up. */
-    private static void requireAllOthers(Store store, List<Store> stores) throws Failure {
+    private static void requireAllOthers(Store store, List<Store> stores, boolean areOriginals) throws Failure {
         JsonNode directories = read(store.directory().linkedFile()).path("directories");
         for (JsonNode entry : read(store.directory().linksFile()).path("stores")) {
             String name = entry.path("name").asText();
             ClusterDirectory known = resolve(store.directory(), directories.path(name));
-            if (clusterId(known).equals(Optional.of(entry.path("clusterId").asText()))
-                    && stores.stream()
-                            .noneMatch(other -> absolute(other.directory()).equals(known.root()))) {
+            Optional<String> id = Optional.of(entry.path("clusterId").asText());
+            boolean isNamed = false;
+            for (Store other : stores) {
+                isNamed |= other.directory().isSameAs(known)
+                        || areOriginals && clusterId(other.directory()).equals(id);
+            }
+            if (!isNamed && clusterId(known).equals(id)) {
                 throw new Failure(store.name() + " is linked with " + name + " in " + known.root()
-                        + ": name that store too, or give it up by deleting its entry in "
+                        + ": name that store too, add --original if a copy replaces it, or give it up by deleting its entry in "
                         + store.directory().linksFile());
             }
         }
@@ -118,6 +138,12 @@ public final class LocalLinks {
     /** Gives a store its id, ports and authority before its start, so that no node starts without its links. */
     private static Identity prepare(Store store, FreePorts free) throws Failure {
         ClusterDirectory directory = store.directory();
+        if (Relocation.isUnstartedCopy(directory)) {
+            Documents.delete(directory.supervisorLock()); // it names the original's supervisor
+        }
+        if (!store.isRunning()) {
+            Relocation.prepare(directory);
+        }
         Identity before = Identity.read(directory)
                 .orElseGet(() -> new Identity(UUID.randomUUID().toString(), Map.of()));
         Identity identity = before.withPortsFor(NodeProcesses.names(store.manifest()), free);
@@ -134,19 +160,49 @@ public final class LocalLinks {
 
     /** Adds an entry unless it is there. A new store takes the place of an earlier one of its name. */
     private static void add(ObjectNode links, String name, ObjectNode entry) {
-        if (find(links, entry).isEmpty()) {
+        Optional<ObjectNode> present = find(links, entry);
+        if (present.isEmpty()) {
             ArrayNode stores = links.withArrayProperty("stores");
             stores.removeIf(known -> known.path("name").asText().equals(name));
             ObjectNode added = stores.addObject().put("name", name).setAll(entry);
             added.put("paused", false).put("sweep", 0).put("restored", false);
+        } else if (!present.get().path("ca").equals(entry.get("ca"))) {
+            present.get().setAll(entry);
         }
+    }
+
+    /** Pauses the links of a directory that comes from another place, with the command that resumes them. */
+    static void pauseAsCopy(ClusterDirectory directory, ClusterDirectory former) throws Failure {
+        ObjectNode links = read(directory.linksFile());
+        if (links.path("stores").isEmpty()) {
+            return;
+        }
+        ObjectNode linked = read(directory.linkedFile());
+        ObjectNode directories = linked.withObjectProperty("directories");
+        StringJoiner all = new StringJoiner(",").add(links.path("name").asText() + "=" + directory.realPath());
+        for (JsonNode entry : links.path("stores")) {
+            String name = entry.path("name").asText();
+            ClusterDirectory beside = resolve(directory, directories.path(name));
+            boolean hasComeAlong =
+                    clusterId(beside).equals(Optional.of(entry.path("clusterId").asText()));
+            ClusterDirectory other = hasComeAlong ? beside : resolve(former, directories.path(name));
+            directories.put(name, relative(directory, other));
+            all.add(name + "=" + other.root());
+        }
+        String reason = "this store was copied or moved from " + former.root()
+                + ". If it replaces the original for good, run: stator up --links '"
+                + all.toString().replace("'", "'\\''") + "' --original --detach";
+        edit(directory, paused -> paused.put(COPY, reason));
+        Documents.write(directory.linkedFile(), Documents.json(linked));
     }
 
     /** Tells linked stores the ports of these nodes and their authority. A copy of a directory tells nothing. */
     static void announce(ClusterDirectory directory, Identity identity, List<String> nodes) throws Failure {
         ObjectNode linked = read(directory.linkedFile());
         ObjectNode entry = entry(directory, identity, nodes);
-        if (linked.isEmpty() || entry.equals(linked.get("told"))) {
+        if (linked.isEmpty()
+                || entry.equals(linked.get("told"))
+                || read(directory.linksFile()).has(COPY)) {
             return;
         }
         for (JsonNode path : linked.path("directories")) {
@@ -154,7 +210,7 @@ public final class LocalLinks {
             JsonNode back = read(other.linkedFile())
                     .path("directories")
                     .path(linked.path("name").asText());
-            if (resolve(other, back).root().equals(absolute(directory)) && Files.exists(other.linksFile())) {
+            if (resolve(other, back).isSameAs(directory) && Files.exists(other.linksFile())) {
                 edit(other, links -> find(links, entry).ifPresent(known -> known.setAll(entry)));
             }
         }
@@ -207,11 +263,16 @@ public final class LocalLinks {
         throw new Failure(file + " cannot be understood: delete it, and 'stator up --links' writes it anew");
     }
 
-    private static ClusterDirectory resolve(ClusterDirectory from, JsonNode path) {
-        return new ClusterDirectory(absolute(from).resolve(path.asText()).normalize());
+    private static String relative(ClusterDirectory from, ClusterDirectory to) {
+        return from.realPath().relativize(to.realPath()).toString();
     }
 
-    private static Path absolute(ClusterDirectory directory) {
-        return directory.root().toAbsolutePath().normalize();
+    /** A path may also start at a symbolic link that stands where the directory was. */
+    private static ClusterDirectory resolve(ClusterDirectory from, JsonNode path) {
+        Path real = from.realPath().resolve(path.asText()).normalize();
+        return new ClusterDirectory(
+                Files.exists(real)
+                        ? real
+                        : from.root().toAbsolutePath().resolve(path.asText()).normalize());
     }
 }

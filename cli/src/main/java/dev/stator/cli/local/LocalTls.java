@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Makes the certificates of a local cluster in {@code tls/}, and renews them when less than a third of their life is
@@ -35,6 +36,14 @@ final class LocalTls {
 
     static Path ca(ClusterDirectory cluster) {
         return cluster.tls().resolve("ca.crt");
+    }
+
+    /** Lets {@link #prepare} make a new internode authority, and new certificates whenever these nodes start. */
+    static void deleteInternodeKeys(ClusterDirectory cluster, Set<String> nodes) throws Failure {
+        Documents.delete(cluster.tls().resolve("internode-ca.key"));
+        for (String node : nodes) {
+            Documents.delete(cluster.tls().resolve(node + ".key"));
+        }
     }
 
     Path certificate(String name) {

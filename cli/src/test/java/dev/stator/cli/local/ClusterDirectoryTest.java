@@ -59,7 +59,7 @@ class ClusterDirectoryTest {
         ClusterDirectory directory = new ClusterDirectory(work);
         ClusterFile file = new ClusterFile(
                 "cart",
-                Path.of("/tls/ca.crt"),
+                Path.of("/cart/tls/ca.crt"),
                 List.of(
                         new ClusterFile.Node("a", OptionalLong.of(17), "https://h:1", "http://h:2", Path.of("/a")),
                         new ClusterFile.Node("b", OptionalLong.empty(), "https://h:3", "http://h:4", Path.of("/b"))));
@@ -68,7 +68,7 @@ class ClusterDirectoryTest {
 
         assertThat(ClusterFile.read(directory)).isEqualTo(file);
         assertThat(Files.readString(directory.clusterFile()))
-                .contains("\"name\" : \"cart\"", "\"ca\" : \"/tls/ca.crt\"", "\"pid\" : 17", "\"pid\" : null")
+                .contains("\"name\" : \"cart\"", "\"ca\" : \"/cart/tls/ca.crt\"", "\"pid\" : 17", "\"pid\" : null")
                 .contains("\"url\" : \"https://h:1\"", "\"admin\" : \"http://h:2\"", "\"data\" : \"/a\"");
         try (var files = Files.list(work)) {
             assertThat(files).as("no temporary file remains").containsExactly(directory.clusterFile());

@@ -56,6 +56,68 @@ class LocalLinksTest {
     }
 
     @Test
+    void copyIsLinkedOnlyAsTheOriginalAndItsOwnCopyIsNot() throws Failure, IOException {
+        link("eu", "us");
+        JsonNode before = links("us");
+        copy("eu", "copy");
+
+        assertThatThrownBy(() -> linkAsEu("copy", false)).hasMessageContaining("was copied or moved");
+        Relocation.prepare(directory("copy"));
+        assertThatThrownBy(() -> linkAsEu("copy", false)).hasMessageContaining("was copied or moved");
+        assertThat(links("us")).isEqualTo(before);
+
+        linkAsEu("copy", true);
+        assertThat(links("copy").has("copy")).isFalse();
+        assertThat(first("us", "address")).contains(firstAddress("copy")).doesNotContain(firstAddress("eu"));
+        assertThat(first("us", "ca")).isNotEqualTo(before.at("/stores/0/ca").asText());
+        assertThatThrownBy(() -> linkAsEu("eu", false)).hasMessageContaining("--original");
+
+        copy("copy", "later");
+        Relocation.prepare(directory("later"));
+        assertThat(links("later").has("copy")).isTrue();
+    }
+
+    @Test
+    void movedStoreKeepsItsPortsAndNamesTheCommandThatLinksIt() throws Failure, IOException {
+        link("eu", "us");
+        Identity before = identity("eu");
+        Files.move(
+                parent.resolve("eu"),
+                Files.createDirectory(parent.resolve("far")).resolve("eu"));
+
+        Relocation.prepare(directory("far/eu"));
+
+        assertThat(identity("far/eu")).isEqualTo(before);
+        assertThat(links("far/eu").path("copy").asText())
+                .contains("--links 'eu=%1$s/far/eu,us=%1$s/us' --original".formatted(parent.toRealPath()));
+    }
+
+    @Test
+    void symbolicLinkIsNoCopy() throws Failure, IOException {
+        link("eu", "us");
+        List<JsonNode> before = List.of(links("eu"), links("us"));
+        Files.createSymbolicLink(parent.resolve("alias"), parent.resolve("eu"));
+
+        linkAsEu("alias", false);
+
+        assertThat(List.of(links("eu"), links("us"))).isEqualTo(before);
+    }
+
+    @Test
+    void storeOfAnEarlierReleaseStaysLinkedAndItsCopyDoesNot() throws Failure, IOException {
+        link("eu", "us");
+        Files.delete(directory("eu").placeFile());
+        new ClusterFile("cart", LocalTls.ca(directory("eu")), List.of()).write(directory("eu"));
+        copy("eu", "copy");
+
+        Relocation.prepare(directory("eu"));
+        Relocation.prepare(directory("copy"));
+
+        assertThat(links("eu").has("copy")).isFalse();
+        assertThat(links("copy").has("copy")).isTrue();
+    }
+
+    @Test
     void newStoreReplacesTheLostOneOfItsName() throws Failure, IOException {
         link("eu", "us");
         Files.move(directory("us").root(), directory("lost").root());
@@ -102,17 +164,39 @@ class LocalLinksTest {
     private void linkEuWith(String directory, String settings) throws Failure {
         String yaml = "apiVersion: stator.dev/v1alpha1\nkind: KeyValueStore\nmetadata: {name: cart}\n"
                 + "spec: {%s nodePools: [{name: std, replicas: 3}]}";
-        LocalLinks.link(List.of(
-                new LocalLinks.Store(
-                        "eu", directory("eu"), ManifestFile.parse(yaml.formatted("partitions: 16,")), false),
-                new LocalLinks.Store("us", directory(directory), ManifestFile.parse(yaml.formatted(settings)), false)));
+        LocalLinks.link(
+                List.of(
+                        new LocalLinks.Store(
+                                "eu", directory("eu"), ManifestFile.parse(yaml.formatted("partitions: 16,")), false),
+                        new LocalLinks.Store(
+                                "us", directory(directory), ManifestFile.parse(yaml.formatted(settings)), false)),
+                false);
+    }
+
+    private void copy(String from, String to) throws IOException {
+        try (Stream<Path> files = Files.walk(parent.resolve(from))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, parent.resolve(to).resolve(parent.resolve(from).relativize(file)));
+            }
+        }
+    }
+
+    private void linkAsEu(String directory, boolean isOriginal) throws Failure {
+        KeyValueStore cart = ManifestFile.parse(Manifest.exampleYaml());
+        LocalLinks.link(
+                List.of(
+                        new LocalLinks.Store("eu", directory(directory), cart, false),
+                        new LocalLinks.Store("us", directory("us"), cart, false)),
+                isOriginal);
     }
 
     private void link(String... names) throws Failure {
         KeyValueStore cart = ManifestFile.parse(Manifest.exampleYaml());
-        LocalLinks.link(Stream.of(names)
-                .map(name -> new LocalLinks.Store(name, directory(name), cart, false))
-                .toList());
+        LocalLinks.link(
+                Stream.of(names)
+                        .map(name -> new LocalLinks.Store(name, directory(name), cart, false))
+                        .toList(),
+                false);
     }
 
     private ClusterDirectory directory(String store) {

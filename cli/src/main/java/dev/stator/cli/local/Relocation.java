@@ -1,0 +1,67 @@
+package dev.stator.cli.local;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * Keeps a directory that was copied or moved apart from its original, whose ids, certificates, ports and process ids
+ * it has. A directory records its real path, and at its first start in another place:
+ *
+ * <ol>
+ *   <li>its links are paused until a person says that it is the original;
+ *   <li>it gets a new internode authority, so that the original's nodes and linked stores refuse its nodes;
+ *   <li>it gets new ports if the original still exists, so that the clients of one never reach the other.
+ * </ol>
+ */
+final class Relocation {
+    private Relocation() {}
+
+    /** Returns where the directory was used last, if that is another place. A symbolic link is no other place. */
+    static Optional<ClusterDirectory> formerPlace(ClusterDirectory directory) throws Failure {
+        Optional<Path> recorded = Documents.readJson(directory.placeFile())
+                .map(json -> Path.of(json.path("path").asText()));
+        if (recorded.isEmpty()) { // older releases record only the paths in cluster.json
+            recorded = ClusterFile.readAsWritten(directory)
+                    .map(ClusterFile::ca)
+                    .filter(ca -> ca.endsWith("tls/ca.crt"))
+                    .map(Path::getParent)
+                    .map(Path::getParent);
+        }
+        return recorded.map(ClusterDirectory::new).filter(former -> !former.isSameAs(directory));
+    }
+
+    /** Returns whether the processes that the directory's files name belong to its original. */
+    static boolean isUnstartedCopy(ClusterDirectory directory) throws Failure {
+        return formerPlace(directory)
+                .filter(former -> Files.isDirectory(former.root()))
+                .isPresent();
+    }
+
+    /** Prepares a stopped cluster for a start in this place. The path is recorded last, so a crash repeats all. */
+    static void prepare(ClusterDirectory directory) throws Failure {
+        Optional<ClusterDirectory> former = formerPlace(directory);
+        Optional<Identity> identity = Identity.read(directory);
+        if (former.isPresent() && identity.isPresent()) {
+            record(directory, former.get());
+            LocalLinks.pauseAsCopy(directory, former.get());
+            LocalTls.deleteInternodeKeys(directory, identity.get().ports().keySet());
+            if (isUnstartedCopy(directory)) {
+                identity.get()
+                        .withOtherPorts(new FreePorts(new SplittableRandom(), FreePorts::isFree))
+                        .write(directory);
+            }
+            Documents.delete(directory.supervisorFile());
+            Documents.delete(directory.clusterFile());
+        }
+        record(directory, directory);
+    }
+
+    private static void record(ClusterDirectory directory, ClusterDirectory place) throws Failure {
+        Documents.write(
+                directory.placeFile(),
+                Documents.json(Map.of("path", place.realPath().toString())));
+    }
+}
