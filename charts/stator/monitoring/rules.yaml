@@ -55,9 +55,9 @@ groups:
       summary: Deleted keys of store {{ $labels.namespace }}/{{ $labels.store }} wait for member {{ $labels.member }}.
       runbook: docs/OPERATIONS.md#differing-copies-and-deleted-keys
   - alert: StatorLinkBehind
-    expr: max by (namespace, store) (stator_link_lag_seconds) > 600
+    expr: max by (namespace, store, link) (stator_link_lag_seconds) > 600
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: Writes of store {{ $labels.namespace }}/{{ $labels.store }} have waited {{ $value | humanizeDuration }} for a linked store.
+      summary: Writes of store {{ $labels.namespace }}/{{ $labels.store }} have waited {{ $value | humanizeDuration }} for {{ or $labels.link "a linked store" }}.
       runbook: docs/OPERATIONS.md#a-link-that-is-behind

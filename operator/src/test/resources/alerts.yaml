@@ -165,17 +165,19 @@ tests:
   input_series:
   - series: stator_link_lag_seconds{namespace="shop", store="cart", pod="cart-a-0"}
     values: 5x20
-  - series: stator_link_lag_seconds{namespace="shop", store="orders", pod="orders-a-0"}
+  - series: stator_link_lag_seconds{namespace="shop", store="orders", pod="orders-a-0", link="us"}
     values: 0+60x20
-  - series: stator_link_lag_seconds{namespace="shop", store="orders", pod="orders-a-1"}
+  - series: stator_link_lag_seconds{namespace="shop", store="orders", pod="orders-a-1", link="us"}
     values: 0+50x20
+  - series: stator_link_lag_seconds{namespace="shop", store="orders", pod="orders-a-1", link="ap"}
+    values: 5x20
   alert_rule_test:
   - alertname: StatorLinkBehind
     eval_time: 9m
   - alertname: StatorLinkBehind
     eval_time: 15m
     exp_alerts:
-    - exp_labels: {namespace: shop, store: orders, severity: warning}
+    - exp_labels: {namespace: shop, store: orders, link: us, severity: warning}
       exp_annotations:
-        summary: Writes of store shop/orders have waited 15m 0s for a linked store.
+        summary: Writes of store shop/orders have waited 15m 0s for us.
         runbook: docs/OPERATIONS.md#a-link-that-is-behind
