@@ -43,6 +43,9 @@
 - apiGroups: [""] # whether it is being deleted, and takes the volumes with it
   resources: [namespaces]
   verbs: [get]
+- apiGroups: [""] # their UIDs, by which nodes of a linked store notice that they are restored copies
+  resources: [serviceaccounts]
+  verbs: [get]
 # Which of several installations manages the stores of a namespace.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

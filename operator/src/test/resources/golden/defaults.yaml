@@ -128,7 +128,7 @@ spec:
   template:
     metadata:
       annotations:
-        stator.dev/template: "3b05bf2af252a44f"
+        stator.dev/template: "3fc92cac060b5cc4"
         stator.dev/asked: "0c4587d46b7a80c0"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -306,8 +306,13 @@ spec:
         secret:
           secretName: "cart-tls"
       - name: "internode"
-        secret:
-          secretName: "cart-internode"
+        projected:
+          sources:
+          - secret:
+              name: "cart-internode"
+          - serviceAccountToken:
+              audience: "stator.dev/none"
+              path: "account-token"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

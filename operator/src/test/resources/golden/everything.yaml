@@ -192,7 +192,7 @@ spec:
       annotations:
         note: "1"
         stator.dev/restart: "monday"
-        stator.dev/template: "5342181040193f55"
+        stator.dev/template: "8db46e7126ad5b93"
         stator.dev/asked: "e736d8eec47e2e54"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -396,8 +396,13 @@ spec:
         secret:
           secretName: "cart-tls"
       - name: "internode"
-        secret:
-          secretName: "cart-internode"
+        projected:
+          sources:
+          - secret:
+              name: "cart-internode"
+          - serviceAccountToken:
+              audience: "stator.dev/none"
+              path: "account-token"
       - emptyDir: {}
         name: "spool"
   updateStrategy:
@@ -461,7 +466,7 @@ spec:
     metadata:
       annotations:
         stator.dev/restart: "monday"
-        stator.dev/template: "6fac1e41cdae17e5"
+        stator.dev/template: "04a5685bd20635d8"
         stator.dev/asked: "6c5ce6cfc7964d8f"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -641,8 +646,13 @@ spec:
         secret:
           secretName: "cart-tls"
       - name: "internode"
-        secret:
-          secretName: "cart-internode"
+        projected:
+          sources:
+          - secret:
+              name: "cart-internode"
+          - serviceAccountToken:
+              audience: "stator.dev/none"
+              path: "account-token"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

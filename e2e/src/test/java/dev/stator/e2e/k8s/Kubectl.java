@@ -36,6 +36,12 @@ final class Kubectl {
         return machine.run(command);
     }
 
+    /** Runs a shell script whose {@code kubectl} is in this namespace; fails the test if a command fails. */
+    void script(String script) {
+        machine.run(List.of("sh", "-ec", "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n" + script))
+                .orFail();
+    }
+
     String apply(String yaml) {
         return attemptWith("apply", yaml).orFail();
     }

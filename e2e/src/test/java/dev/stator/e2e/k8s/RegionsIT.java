@@ -39,17 +39,7 @@ class RegionsIT {
         List<Map<String, String>> lives = List.of(old.restarts(), fresh.restarts());
         Load load = Load.start(old.client(), "moved");
 
-        name(eu, us);
-        name(us, eu);
-        copySecret(eu, us);
-        copySecret(us, eu);
-        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
-            refreshPods(eu);
-            refreshPods(us);
-            assertThat(List.of(old.resource(), fresh.resource()))
-                    .map(store -> Store.condition(store, "LinksInStep"))
-                    .allMatch(condition -> condition.path("status").asText().equals("True"));
-        });
+        link(eu, us);
         assertThat(fresh.client().get("moved-1"))
                 .as("a write from before the link")
                 .isEqualTo("1");
@@ -67,6 +57,56 @@ class RegionsIT {
                         fresh.resource().at("/status/links/0/message").asText())
                 .contains("given up for good at"));
         assertThat(List.of(old.restarts(), fresh.restarts())).isEqualTo(lives);
+    }
+
+    @Test
+    void restoredStoreSendsNothingBeforeOrAfterTheOperatorActsUntilAPersonSaysSo(Installation installed) {
+        Kubectl eu = installed.openNamespace("eu");
+        Kubectl us = installed.openNamespace("us");
+        Store copy = Store.applied(eu, "cart", MANIFEST.formatted(16, 1), installed.clientImage());
+        Store other = Store.applied(us, "cart", MANIFEST.formatted(16, 1), installed.clientImage());
+        link(eu, us);
+
+        // As after a restore: the same names, Secrets and disk, and new UIDs. Without a resource no operator acts.
+        eu.script("""
+                kubectl get kvs cart -o yaml | grep -v resourceVersion: > restored.yaml
+                kubectl delete kvs cart --cascade=orphan
+                kubectl delete serviceaccount default
+                kubectl delete pod cart-std-0
+                """);
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> copy.client().put("drill", "tea"));
+        assertThat(eu.run("logs", "cart-std-0")).contains("links are paused");
+        eu.run("create", "-f", "restored.yaml");
+        String message = Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> copy.condition("LinksInStep", "message"), text -> text.contains("run: "));
+        copy.awaitReady();
+        assertThat(other.client().curl(other.client().url("drill")).toString()).contains("404");
+
+        eu.script(message.substring(message.indexOf("kubectl")));
+        awaitInStep(eu, us);
+
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(other.client().get("drill")).isEqualTo("tea"));
+    }
+
+    private static void link(Kubectl eu, Kubectl us) {
+        name(eu, us);
+        name(us, eu);
+        copySecret(eu, us);
+        copySecret(us, eu);
+        awaitInStep(eu, us);
+    }
+
+    private static void awaitInStep(Kubectl eu, Kubectl us) {
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> {
+            refreshPods(eu);
+            refreshPods(us);
+            assertThat(List.of(eu.json("kvs/cart"), us.json("kvs/cart")))
+                    .map(store -> Store.condition(store, "LinksInStep"))
+                    .allMatch(condition -> condition.path("status").asText().equals("True"));
+        });
     }
 
     private static void name(Kubectl in, Kubectl other) {

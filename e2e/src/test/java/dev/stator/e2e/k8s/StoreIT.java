@@ -93,14 +93,16 @@ class StoreIT {
     }
 
     @Test
-    void podsHaveNoTokenAndNoRootAndWriteOnlyToTheirVolumes(Installation installed) {
+    void podsHaveNoApiTokenAndNoRootAndWriteOnlyToTheirVolumes(Installation installed) {
         installed.cart();
 
         for (JsonNode pod : installed.shop().list("pods", "-l", "app.kubernetes.io/instance=cart")) {
             JsonNode spec = pod.get("spec");
             JsonNode container = spec.at("/containers/0/securityContext");
             assertThat(spec.get("automountServiceAccountToken").asBoolean(true)).isFalse();
-            assertThat(spec.get("volumes").toString()).doesNotContain("serviceAccountToken");
+            assertThat(spec.get("volumes").findValues("serviceAccountToken"))
+                    .map(token -> token.path("audience").asText())
+                    .containsExactly("stator.dev/none");
             assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
             assertThat(spec.at("/securityContext/seccompProfile/type").asText()).isEqualTo("RuntimeDefault");
             assertThat(container.get("readOnlyRootFilesystem").asBoolean()).isTrue();

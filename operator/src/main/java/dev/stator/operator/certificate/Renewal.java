@@ -24,8 +24,12 @@ public final class Renewal {
     }
 
     public static boolean isDue(X509Certificate certificate, Instant now) {
-        Instant begin = certificate.getNotBefore().toInstant();
+        return now.isAfter(dueAt(certificate));
+    }
+
+    public static Instant dueAt(X509Certificate certificate) {
         Instant end = certificate.getNotAfter().toInstant();
-        return Duration.between(now, end).multipliedBy(3).compareTo(Duration.between(begin, end)) < 0;
+        return end.minus(
+                Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(3));
     }
 }

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -118,6 +119,17 @@ public final class StoreApi {
             named.or(() -> owned).ifPresent(pool -> sets.put(pool, set));
         }
         return sets;
+    }
+
+    /** Returns the UID of a ServiceAccount; empty also if the operator may not read it. */
+    public Optional<String> accountUid(String name) {
+        return findIfAllowed(new ServiceAccountBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(names.namespace())
+                        .endMetadata()
+                        .build())
+                .map(account -> account.getMetadata().getUid());
     }
 
     /** Returns whether the resource still exists. */

@@ -14,6 +14,7 @@ import dev.stator.operator.plan.LinkCopy;
 import dev.stator.operator.plan.LinkState;
 import dev.stator.operator.plan.Volume;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,9 @@ public final class LinkObjects {
     /** All links must fit twice into one Secret, which holds 1 MiB. */
     private static final int ENTRY_BYTES_MAX = 8_192;
 
+    /** Without it, an internal load balancer of Google Cloud admits only its own region. */
+    private static final String GLOBAL_ACCESS = "networking.gke.io/internal-load-balancer-allow-global-access";
+
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
@@ -47,8 +52,12 @@ public final class LinkObjects {
     public static Service service(KeyValueStore store, Links links, Optional<Service> live) {
         ServicePort port = StoreObjects.port("link", links.service().port());
         port.setTargetPort(new IntOrString(Names.LINK));
-        return ClientAccess.service(
+        Service service = ClientAccess.service(
                 store, Names.of(store).link(), links.service().settings(), port, live);
+        if (links.service().type() == ClientService.Type.LoadBalancer) {
+            service.getMetadata().getAnnotations().putIfAbsent(GLOBAL_ACCESS, "true");
+        }
+        return service;
     }
 
     /** Returns where other stores reach this one; empty while its load balancer has no address. */
@@ -72,6 +81,12 @@ public final class LinkObjects {
                 Names.of(store).link(),
                 TlsSecrets.OPAQUE,
                 Map.of(ADDRESS, address, CLUSTER_ID, clusterId, CA, Credential.pem(tls.internodeAuthorities())));
+    }
+
+    /** Returns whether copies of the earlier Secret lack the address or an authority of the later one. */
+    public static boolean outdates(Secret later, Secret earlier) {
+        return !text(later, ADDRESS).equals(text(earlier, ADDRESS))
+                || !authorities(text(earlier, CA)).containsAll(authorities(text(later, CA)));
     }
 
     /** Reads a copy of such a Secret. */
@@ -121,25 +136,35 @@ public final class LinkObjects {
     }
 
     /** Returns the recorded state of this cluster; empty if it never had links. */
-    public static Optional<LinkState> recorded(Names names, String clusterId, Map<String, Secret> existing) {
+    public static Optional<LinkState> recorded(KeyValueStore store, String clusterId, Map<String, Secret> existing) {
+        Names names = Names.of(store);
         return Stream.of(names.linkState(), names.internode())
                 .flatMap(name -> Stream.ofNullable(existing.get(name)))
-                .flatMap(secret -> parse(text(secret, STATE)).stream())
+                .flatMap(secret -> parse(secret, store).stream())
                 .filter(state -> state.clusterId().equals(clusterId))
-                .findFirst()
-                .map(state -> state.in(names.namespace()));
+                .findFirst();
     }
 
-    private static Optional<LinkState> parse(String json) {
+    /** The record of an older operator names no resource. It belongs to the Secret's owner, which a restore drops. */
+    private static Optional<LinkState> parse(Secret secret, KeyValueStore store) {
         try {
-            return json.isEmpty() ? Optional.empty() : Optional.ofNullable(JSON.readValue(json, LinkState.class));
+            if (!(JSON.readTree(text(secret, STATE)) instanceof ObjectNode state)) {
+                return Optional.empty();
+            }
+            if (!state.has("resourceUid")) {
+                state.put(
+                        "resourceUid",
+                        secret.hasOwnerReferenceFor(store) ? store.getMetadata().getUid() : "");
+                state.putArray("accountUids");
+            }
+            return Optional.of(JSON.treeToValue(state, LinkState.class));
         } catch (JsonProcessingException e) {
             return Optional.empty(); // the other Secret has it
         }
     }
 
     /** Returns the entries for the Secret that pods mount. */
-    static Map<String, String> mounted(LinkState state) {
+    static Map<String, String> mounted(LinkState state, ObjectMeta resource) {
         ObjectNode file = JSON.createObjectNode().put("name", state.name()).put("namespace", state.namespace());
         ArrayNode stores = file.putArray("stores");
         for (LinkState.Store store : state.stores()) {
@@ -148,12 +173,19 @@ public final class LinkObjects {
                     .put("clusterId", store.contact().clusterId())
                     .put("address", store.contact().address())
                     .put("ca", store.contact().ca())
-                    .put("paused", store.paused())
+                    .put("paused", store.paused() || !state.belongsTo(resource))
                     .put("sweep", store.sweep())
                     .put("restored", store.restored());
         }
-        String copy = JSON.valueToTree(state).toString();
-        return state.name().isEmpty() ? Map.of(STATE, copy) : Map.of(STATE, copy, "links.json", file.toString());
+        Map<String, String> entries =
+                new TreeMap<>(Map.of(STATE, JSON.valueToTree(state).toString()));
+        if (!state.name().isEmpty()) {
+            entries.put("links.json", file.toString());
+        }
+        if (!state.accountUids().isEmpty()) { // not in links.json, where older nodes report unknown fields
+            entries.put("link-accounts", String.join("\n", state.accountUids()));
+        }
+        return entries;
     }
 
     private static String text(Secret secret, String entry) {

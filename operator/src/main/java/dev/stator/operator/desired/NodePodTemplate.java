@@ -22,6 +22,8 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTermBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the pods of a pool. They fit the {@code restricted} Pod Security level: no root, a read-only root file system,
- * no rights, and no service-account token. They write only to their volume and to a small {@code /tmp}.
+ * no rights, and no token for the API server. They write only to their volume and to a small {@code /tmp}.
  */
 final class NodePodTemplate {
     /** An account that no image has. It may write only to mounted volumes. */
@@ -116,13 +118,31 @@ final class NodePodTemplate {
                 .withSecretName(names.tls())
                 .endSecret()
                 .endVolume()
-                .addNewVolume()
-                .withName("internode")
-                .withNewSecret()
-                .withSecretName(names.internode())
-                .endSecret()
-                .endVolume()
+                .addToVolumes(internode())
                 .endSpec()
+                .build();
+    }
+
+    /**
+     * Returns the volume with the nodes' Secret, and a token of an audience that no server accepts. A node reads the
+     * UID of its ServiceAccount there. Stores without links have it too, so that a first link restarts no pod.
+     */
+    private Volume internode() {
+        return new VolumeBuilder()
+                .withName("internode")
+                .withNewProjected()
+                .addNewSource()
+                .withNewSecret()
+                .withName(names.internode())
+                .endSecret()
+                .endSource()
+                .addNewSource()
+                .withNewServiceAccountToken()
+                .withAudience("stator.dev/none")
+                .withPath("account-token")
+                .endServiceAccountToken()
+                .endSource()
+                .endProjected()
                 .build();
     }
 

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
     static final Duration LEAF_LIFE = Duration.ofDays(90);
     /** The time that Secrets need to reach every pod, with a large margin. */
     private static final Duration SPREAD = Duration.ofDays(1);
+
+    /** The time that users have at least to copy a new internode authority to linked stores. */
+    private static final Duration SPREAD_TO_LINKS = Duration.ofDays(14);
 
     static final String OPAQUE = "Opaque";
     private static final String TLS = "kubernetes.io/tls";
@@ -87,6 +91,20 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
                         .map(Renewal::warnedBefore)
                         .orElse(Duration.ZERO),
                 GivenSecret.name(store));
+    }
+
+    /** Returns when the nodes of a linked store get a certificate of a new authority, if they still have an older one. */
+    public static Optional<Instant> authorityChange(Names names, Map<String, Secret> existing) {
+        return certificate(existing, names.internode(), "ca.crt")
+                .flatMap(authority -> certificate(existing, names.internode(), "tls.crt")
+                        .filter(leaf -> !Draft.isSignedBy(leaf, authority))
+                        .map(leaf -> replacedAt(leaf, authority, SPREAD_TO_LINKS)));
+    }
+
+    /** A certificate that is due stays until a new authority has had its time to spread, but not beyond its end. */
+    private static Instant replacedAt(X509Certificate leaf, X509Certificate authority, Duration spread) {
+        Instant known = authority.getNotBefore().toInstant().plus(spread);
+        return Collections.max(List.of(Renewal.dueAt(leaf), Collections.min(List.of(known, end(leaf)))));
     }
 
     private static Instant end(X509Certificate certificate) {
@@ -165,8 +183,8 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
             List<X509Certificate> forNodes =
                     stillNeeded(nodesTrusted, List.of(nodes.certificate(), operator.certificate()));
             Map<String, String> mounted = new TreeMap<>(pair(nodes.certificatePem(), nodes.keyPem(), forNodes));
-            LinkObjects.recorded(names, clusterId, existing)
-                    .map(LinkObjects::mounted)
+            LinkObjects.recorded(store, clusterId, existing)
+                    .map(state -> LinkObjects.mounted(state, store.getMetadata()))
                     .ifPresent(mounted::putAll);
             List<Secret> secrets = List.of(
                     secret(
@@ -271,9 +289,9 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
                 String commonName,
                 List<AlternativeName> alternativeNames,
                 Purpose purpose) {
+            Duration spread = purpose == Purpose.PEER && store.getSpec().links() != null ? SPREAD_TO_LINKS : SPREAD;
             return read(secret, entry)
-                    .filter(known -> !Renewal.isDue(known.certificate(), now)
-                            || isYoung(authority.certificate()) && isValid(known.certificate()))
+                    .filter(known -> !now.isAfter(replacedAt(known.certificate(), authority.certificate(), spread)))
                     .filter(known -> trusted.stream()
                             .filter(any -> isNamesake(any, authority)) // clients may also trust authorities of the user
                             .anyMatch(any -> isSignedBy(known.certificate(), any)))

@@ -58,7 +58,14 @@ public final class LinkPlan {
 
     public LinkState state() {
         String name = spec.map(Links::name).orElse(storesById.isEmpty() ? "" : before.name());
-        return new LinkState(before.clusterId(), before.namespace(), name, List.copyOf(storesById.values()), givenUp);
+        return new LinkState(
+                before.clusterId(),
+                before.namespace(),
+                before.resourceUid(),
+                before.accountUids(),
+                name,
+                List.copyOf(storesById.values()),
+                givenUp);
     }
 
     /** Returns the events that are due once {@link #state} is recorded. */
@@ -95,10 +102,7 @@ public final class LinkPlan {
         } else if (contact.clusterId().equals(before.clusterId())) {
             refuse(entry, secret + "has this store's own cluster id: copy the Secret of the other store");
         } else if (givenUp.contains(contact.clusterId())) {
-            refuse(
-                    entry,
-                    secret + "names a store that was given up, after its entry was removed or this store was "
-                            + "restored in another namespace: link a new, empty store");
+            refuse(entry, secret + "names a store that was given up: link a new, empty store");
         } else if (storesById.containsKey(contact.clusterId())) {
             refuse(
                     entry,

@@ -1,19 +1,35 @@
 package dev.stator.operator.plan;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What the operator records about the links of a store. The nodes' file follows from it alone. Its fields are stored
  * as JSON under their names.
  *
+ * @param resourceUid the resource that the links belong to. Any other is a copy, with the id and the certificates of
+ *     its original, whose writes must not reach the original's regions
+ * @param accountUids the ServiceAccounts that pods of that resource have had; a node with another one pauses its links
  * @param name the store's name among the linked ones; empty if the nodes get no file
  * @param stores every store that holds back purges
  * @param givenUp cluster ids that are never linked again, since they may have values whose tombstones are gone
  */
-public record LinkState(String clusterId, String namespace, String name, List<Store> stores, List<String> givenUp) {
+public record LinkState(
+        String clusterId,
+        String namespace,
+        String resourceUid,
+        List<String> accountUids,
+        String name,
+        List<Store> stores,
+        List<String> givenUp) {
+    /** Annotation that gives the links to a resource. Its value is that resource's UID, so a copy of it does nothing. */
+    static final String ORIGINAL = "stator.dev/original";
+
     public LinkState {
+        accountUids = List.copyOf(accountUids);
         stores = List.copyOf(stores);
         givenUp = List.copyOf(givenUp);
     }
@@ -39,21 +55,28 @@ public record LinkState(String clusterId, String namespace, String name, List<St
         }
     }
 
-    public static LinkState none(String clusterId, String namespace) {
-        return new LinkState(clusterId, namespace, "", List.of(), List.of());
+    public static LinkState none(String clusterId, ObjectMeta resource) {
+        return new LinkState(
+                clusterId, resource.getNamespace(), resource.getUid(), List.of(), "", List.of(), List.of());
     }
 
-    /**
-     * Returns the state for a store in this namespace. In another one the store is a copy with the id and certificates
-     * of its original. It gives up all links, since its writes would otherwise reach the original's regions.
-     */
-    public LinkState in(String actual) {
-        if (actual.equals(namespace)) {
+    public boolean belongsTo(ObjectMeta resource) {
+        return resourceUid.equals(resource.getUid());
+    }
+
+    /** Returns the state with this resource and its ServiceAccounts, unless the resource is a copy. */
+    public LinkState claimedBy(ObjectMeta resource, List<String> accounts) {
+        boolean isDeclared = resource.getAnnotations() != null
+                && resource.getUid().equals(resource.getAnnotations().get(ORIGINAL));
+        if (!belongsTo(resource) && !isDeclared) {
             return this;
         }
-        List<String> all = Stream.concat(givenUp.stream(), stores.stream().map(Store::clusterId))
-                .toList();
-        return new LinkState(clusterId, actual, name, List.of(), all);
+        Set<String> all = new TreeSet<>(accounts);
+        if (belongsTo(resource)) {
+            all.addAll(accountUids);
+        }
+        return new LinkState(
+                clusterId, resource.getNamespace(), resource.getUid(), List.copyOf(all), name, stores, givenUp);
     }
 
     /** Returns a name that no other store has: a removed store leaves its own to its successor. */

@@ -6,6 +6,7 @@ import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
 import dev.stator.operator.plan.LinkReport.State;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -25,16 +26,25 @@ public final class LinkStatus {
      * Adds the links to a new status of the store.
      *
      * @param trouble why the store's own objects for links are not as wanted
+     * @param notice what a person has to do soon for each link
      */
     public static KeyValueStoreStatus addTo(
-            KeyValueStoreStatus status, KeyValueStore store, LinkPlan plan, Optional<Hold> trouble, Instant now) {
+            KeyValueStoreStatus status,
+            KeyValueStore store,
+            LinkPlan plan,
+            Optional<Hold> trouble,
+            Optional<String> notice,
+            Instant now) {
         LinkState state = plan.state();
         if (state.name().isEmpty()) {
             return status;
         }
         List<Link> links = new ArrayList<>();
-        Optional.ofNullable(store.getSpec().links())
-                .ifPresent(spec -> spec.stores().forEach(entry -> links.add(link(entry, plan))));
+        Optional.ofNullable(store.getSpec().links()).ifPresent(spec -> spec.stores()
+                .forEach(entry -> links.add(
+                        state.belongsTo(store.getMetadata())
+                                ? link(entry, plan, notice)
+                                : linkOfCopy(entry, plan, store.getMetadata()))));
         Finding finding = trouble.map(Finding::no).orElseGet(() -> finding(links, plan));
         for (LinkState.Store other : state.stores()) {
             if (other.isRemoved()) {
@@ -79,7 +89,23 @@ public final class LinkStatus {
                 .toList();
     }
 
-    private static Link link(Links.Store entry, LinkPlan plan) {
+    public static StoreEvents.Event secretChanged(String secret) {
+        return StoreEvents.Event.warning(
+                "LinkSecretChanged",
+                "Secret " + secret + " has a new address or authority: copy it to the linked stores again");
+    }
+
+    private static Link linkOfCopy(Links.Store entry, LinkPlan plan, ObjectMeta resource) {
+        String command = "kubectl -n %s annotate kvs %s --overwrite %s=%s"
+                .formatted(resource.getNamespace(), resource.getName(), LinkState.ORIGINAL, resource.getUid());
+        return new Link(
+                entry.name(),
+                State.Paused.name(),
+                link(entry, plan, Optional.empty()).lagSeconds(),
+                "this resource was restored or created again. If it replaces the original for good, run: " + command);
+    }
+
+    private static Link link(Links.Store entry, LinkPlan plan, Optional<String> notice) {
         Optional<Hold> hold = plan.hold(entry.name());
         Optional<LinkState.Store> linked = plan.state().stores().stream()
                 .filter(store -> !store.isRemoved() && store.name().equals(entry.name()))
@@ -97,6 +123,7 @@ public final class LinkStatus {
             messages.set(0, "not all nodes have read the pause yet");
         }
         hold.ifPresent(why -> messages.add(why.message() + "; the link keeps what the Secret said before"));
+        notice.ifPresent(messages::add);
         messages.remove("");
         return new Link(entry.name(), state.name(), report.lagSeconds(), String.join("; ", messages));
     }

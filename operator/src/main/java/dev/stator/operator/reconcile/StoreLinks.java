@@ -44,6 +44,7 @@ final class StoreLinks {
     private final Optional<Secret> record;
     private final Optional<LinkState> recorded;
     private final LinkPlan plan;
+    private final Optional<Instant> authorityChange;
     private Optional<Hold> trouble = Optional.empty();
 
     /** @param secrets the store's own Secrets by name */
@@ -55,13 +56,29 @@ final class StoreLinks {
         this.now = now;
         this.spec = Optional.ofNullable(store.getSpec().links());
         this.record = Optional.ofNullable(secrets.get(names.linkState()));
-        this.recorded = LinkObjects.recorded(names, seen.clusterId(), secrets);
+        this.recorded = LinkObjects.recorded(store, seen.clusterId(), secrets);
         Map<Links.Store, LinkCopy> copies = new LinkedHashMap<>();
         for (Links.Store entry : spec.map(Links::stores).orElse(List.of())) {
             copies.put(entry, LinkObjects.copy(api.secret(entry.secretName()), now));
         }
+        LinkState before = recorded.orElse(LinkState.none(seen.clusterId(), store.getMetadata()));
         this.plan = new LinkPlan(
-                spec, copies, recorded.orElse(LinkState.none(seen.clusterId(), names.namespace())), seen, now);
+                spec,
+                copies,
+                before.claimedBy(store.getMetadata(), spec.isPresent() ? accountUids() : List.of()),
+                seen,
+                now);
+        this.authorityChange = TlsSecrets.authorityChange(names, secrets);
+    }
+
+    /** Returns the UIDs of the ServiceAccounts that the pools ask for. */
+    private List<String> accountUids() {
+        return api.statefulSets().values().stream()
+                .map(set -> set.getSpec().getTemplate().getSpec().getServiceAccountName())
+                .map(name -> name == null || name.isEmpty() ? "default" : name)
+                .distinct()
+                .flatMap(name -> api.accountUid(name).stream())
+                .toList();
     }
 
     /** Returns a wanted object with what links need of it. */
@@ -78,7 +95,7 @@ final class StoreLinks {
                         plan.events().forEach(events);
                     }
                     if (spec.isPresent()) {
-                        offer(spec.get(), tls);
+                        offer(spec.get(), tls, events);
                     } else if (plan.state().stores().isEmpty()) { // until then the address stays, in case of a mistake
                         api.service(names.link()).filter(api::isOurs).ifPresent(api::delete);
                         api.secret(names.link()).filter(api::isOurs).ifPresent(api::delete);
@@ -88,7 +105,10 @@ final class StoreLinks {
     }
 
     KeyValueStoreStatus addTo(KeyValueStoreStatus status) {
-        return LinkStatus.addTo(status, store, plan, trouble, now);
+        Optional<String> notice = authorityChange.map(
+                time -> "this store has a new internode authority: unless you have done so, copy Secret " + names.link()
+                        + " to the other store again before " + time);
+        return LinkStatus.addTo(status, store, plan, trouble, notice, now);
     }
 
     /** Returns the time until the next check, given that of a store without links. */
@@ -96,14 +116,18 @@ final class StoreLinks {
         return spec.isPresent() && usual.compareTo(CHECK) > 0 ? CHECK : usual;
     }
 
-    private void offer(Links links, TlsSecrets tls) {
+    private void offer(Links links, TlsSecrets tls, Consumer<StoreEvents.Event> events) {
         Optional<Service> live = api.service(names.link());
         if (!apply(LinkObjects.service(store, links, live), live)) {
             return;
         }
         Optional<String> address = LinkObjects.address(names, links, live);
         if (address.isPresent()) {
-            apply(LinkObjects.contact(store, seen.clusterId(), address.get(), tls), api.secret(names.link()));
+            Secret contact = LinkObjects.contact(store, seen.clusterId(), address.get(), tls);
+            Optional<Secret> earlier = api.secret(names.link());
+            if (apply(contact, earlier) && earlier.isPresent() && LinkObjects.outdates(contact, earlier.get())) {
+                events.accept(LinkStatus.secretChanged(names.link()));
+            }
         } else {
             trouble = Optional.of(Hold.waiting(
                     "NoAddress",

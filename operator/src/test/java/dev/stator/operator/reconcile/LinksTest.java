@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.certificate.CertificateAuthority;
 import dev.stator.operator.fake.FakeCluster;
@@ -13,19 +14,23 @@ import dev.stator.operator.plan.LinkReport;
 import dev.stator.operator.plan.LinkReport.State;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store {@code eu} is linked with {@code us}, of which it has a Secret and the reports of its own nodes. */
 class LinksTest {
@@ -166,17 +171,96 @@ class LinksTest {
     }
 
     @Test
-    void copyFromAnotherNamespaceHasNoLinks() {
+    void restoredStoreIsPausedUntilAPersonNamesItsUid() {
+        String account = createAccount();
         link();
-        String state = text("cart-link-state", "link-state.json").replace("\"shop\"", "\"original\"");
-        Secret record = cluster.api().secrets().withName("cart-link-state").get();
-        record.setData(Map.of("link-state.json", encoded(state)));
+        String original = cluster.store().getMetadata().getUid();
+        cluster.orphan();
+        String restoredAccount = createAccount();
 
-        cluster.api().resource(record).update();
+        cluster.apply(LINKED);
+        cluster.annotate("stator.dev/original", original);
         cluster.rest();
 
-        assertThat(stores("name")).isEmpty();
-        assertThat(cluster.message("LinksInStep")).contains("another namespace");
+        String uid = cluster.store().getMetadata().getUid();
+        assertThat(stores("paused")).containsExactly("true");
+        assertThat(text("cart-internode", "link-accounts")).isEqualTo(account);
+        assertThat(cluster.condition("LinksInStep")).isEqualTo("False Paused");
+        assertThat(cluster.message("LinksInStep"))
+                .endsWith("kubectl -n shop annotate kvs cart --overwrite stator.dev/original=" + uid);
+
+        cluster.annotate("stator.dev/original", uid);
+        cluster.rest();
+
+        assertThat(stores("paused")).containsExactly("false");
+        assertThat(text("cart-internode", "link-accounts")).isEqualTo(restoredAccount);
+    }
+
+    @Test
+    void originalKeepsItsLinksWithANewServiceAccount() {
+        String first = createAccount();
+        link();
+
+        String second = createAccount();
+        cluster.rest();
+
+        assertThat(text("cart-internode", "link-accounts").lines()).containsExactly(first, second);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordOfAnOlderOperatorPausesOnlyARestoredStore(boolean isRestored) {
+        link();
+        for (String name : List.of("cart-link-state", "cart-internode")) {
+            ObjectNode state = Serialization.unmarshal(text(name, "link-state.json"), ObjectNode.class);
+            Secret secret = cluster.api().secrets().withName(name).get();
+            secret.getData()
+                    .put(
+                            "link-state.json",
+                            encoded(state.remove(List.of("resourceUid", "accountUids"))
+                                    .toString()));
+            cluster.api().resource(secret).update();
+        }
+
+        if (isRestored) {
+            cluster.orphan();
+        }
+        cluster.applyAndRest(LINKED);
+
+        assertThat(stores("paused")).containsExactly(String.valueOf(isRestored));
+    }
+
+    @Test
+    void newAuthorityIsAnnouncedTwoWeeksBeforeNodesUseIt() {
+        link();
+        nodesReport(State.InStep, 0, false);
+        waitHours(59 * 24 + 12);
+        String certificate = text("cart-internode", "tls.crt");
+        assertThat(cluster.events()).doesNotContain("Warning LinkSecretChanged");
+
+        cluster.api().secrets().withName("cart-internode-key").delete();
+        cluster.rest();
+        waitHours(13 * 24);
+
+        assertThat(cluster.events()).contains("Warning LinkSecretChanged");
+        assertThat(cluster.message("LinksInStep")).contains("copy Secret cart-link", "before 2026-03-15");
+        assertThat(text("cart-internode", "tls.crt")).isEqualTo(certificate);
+        waitHours(25);
+        assertThat(text("cart-internode", "tls.crt")).isNotEqualTo(certificate);
+        assertThat(cluster.message("LinksInStep")).isEqualTo("the link to us is InStep");
+    }
+
+    @Test
+    void loadBalancerAdmitsOtherRegionsUnlessTheUserForbidsIt() {
+        String global = "networking.gke.io/internal-load-balancer-allow-global-access";
+        String manifest = LINKED.replace("eu,", "eu, service: {type: LoadBalancer, annotations: {%s}},");
+        Resource<Service> service = cluster.api().services().withName("cart-link");
+
+        cluster.applyAndRest(manifest.formatted(""));
+        assertThat(service.get().getMetadata().getAnnotations()).containsEntry(global, "true");
+
+        cluster.applyAndRest(manifest.formatted(global + ": 'false'"));
+        assertThat(service.get().getMetadata().getAnnotations()).containsEntry(global, "false");
     }
 
     @Test
@@ -219,6 +303,20 @@ class LinksTest {
         assertThat(text("cart-link", "cluster-id")).isEqualTo("mine");
         assertThat(cluster.condition("LinksInStep")).isEqualTo("False NameTaken");
         assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
+    }
+
+    /** Creates the pods' ServiceAccount anew, and returns its UID. */
+    private String createAccount() {
+        cluster.api().serviceAccounts().withName("default").delete();
+        return cluster.api()
+                .resource(new ServiceAccountBuilder()
+                        .withNewMetadata()
+                        .withName("default")
+                        .endMetadata()
+                        .build())
+                .create()
+                .getMetadata()
+                .getUid();
     }
 
     private void link() {
