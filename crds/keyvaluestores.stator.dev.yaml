@@ -981,7 +981,7 @@ spec:
                               type: integer
                           type: object
                         serviceAccountName:
-                          description: "Service account of the pods. They get no token of it. Default: the namespace's default account."
+                          description: "Service account of the pods. They get no token for the API server. Default: the namespace's default account."
                           maxLength: 253
                           minLength: 1
                           type: string
@@ -1472,6 +1472,9 @@ spec:
               readyNodes:
                 description: Nodes that are ready.
                 type: integer
+              restarted:
+                description: Value of the annotation stator.dev/restart whose restart has ended last.
+                type: string
               ring:
                 description: "Who owns which partitions, in short."
                 properties:

@@ -63,6 +63,17 @@ class DisruptionIT {
     }
 
     @Test
+    void recipeForARestartEndsWhenAllPodsAreNewAndReady(Installation installed) {
+        Store cart = installed.cart();
+        Map<String, String> before = cart.restarts();
+
+        installed.shop().script(Readme.recipe("Restart and upgrade"));
+
+        assertThat(cart.restarts().values()).doesNotContainAnyElementsOf(before.values());
+        assertThat(before.keySet()).allMatch(cart::isReady);
+    }
+
+    @Test
     void storeServesWithoutItsOperatorAndANewOperatorRestartsNoPod(Installation installed) {
         Store cart = installed.cart();
         Map<String, String> before = cart.restarts();

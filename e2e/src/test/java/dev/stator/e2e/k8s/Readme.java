@@ -6,22 +6,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The manifests and commands in the README's section on Kubernetes. */
+/** The manifests and commands in the README's section on Kubernetes, and the recipes of the manual. */
 final class Readme {
     private static final Path FILE = Path.of("..", "README.md");
     private static final Path CLIENT = Path.of("..", "docs", "examples", "client.yaml");
+    private static final Path MANUAL = Path.of("..", "docs", "OPERATIONS.md");
     private static final String HEADING = "## Kubernetes";
 
     private Readme() {}
 
     /** Returns the section's manifest, {@code cart.yaml}. */
     static String manifest() {
-        return block("yaml");
+        return block(FILE, HEADING, "yaml");
     }
 
     /** Returns the section's commands, in order. */
     static List<String> commands() {
-        return block("bash")
+        return block(FILE, HEADING, "bash")
                 .lines()
                 .map(line -> line.replaceFirst("\\s+#.*", ""))
                 .filter(line -> !line.isBlank())
@@ -33,6 +34,11 @@ final class Readme {
         return read(CLIENT).replaceFirst("image: \\S+", "image: " + image);
     }
 
+    /** Returns the first script under a heading of the manual. */
+    static String recipe(String heading) {
+        return block(MANUAL, "## " + heading, "bash");
+    }
+
     private static String read(Path file) {
         try {
             return Files.readString(file);
@@ -41,13 +47,13 @@ final class Readme {
         }
     }
 
-    private static String block(String language) {
-        String text = read(FILE);
-        int section = text.indexOf(HEADING);
+    private static String block(Path file, String heading, String language) {
+        String text = read(file);
+        int section = text.indexOf(heading);
         int start = text.indexOf("```" + language + "\n", section);
         int end = text.indexOf("\n```", start);
         if (section < 0 || start < 0 || end < 0) {
-            throw new AssertionError(FILE + " has no block of " + language + " under " + HEADING);
+            throw new AssertionError(file + " has no block of " + language + " under " + heading);
         }
         return text.substring(start + language.length() + 4, end + 1);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +54,22 @@ class VolumesIT {
                         "-l",
                         "stator.dev/cluster-id=" + after.at("/status/clusterId").asText()))
                 .hasSize(3);
+    }
+
+    @Test
+    void recipeForADeletedVolumeKeepsTheDiskAndStopsNoOtherNode(Installation installed) {
+        Store cart = installed.cart();
+        Map<String, String> others = cart.restarts();
+        others.remove("cart-std-0");
+        List<String> disks = cart.resource().findValuesAsText("storeId");
+        installed.shop().run("delete", "pvc", "data-cart-std-0", "--wait=false");
+
+        installed.shop().script(Readme.recipe("A volume that is being deleted"));
+        cart.awaitReady();
+
+        assertThat(cart.restarts()).containsAllEntriesOf(others);
+        assertThat(cart.resource().findValuesAsText("storeId")).hasSize(3).isEqualTo(disks);
+        assertThat(cart.condition("Degraded", "status")).isEqualTo("False");
     }
 
     private static List<String> volumes(Kubectl kubectl) {

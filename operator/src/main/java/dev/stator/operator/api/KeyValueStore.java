@@ -69,6 +69,9 @@ import org.jspecify.annotations.Nullable;
         getDescription = "What is done and what is left of the change under way")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public final class KeyValueStore extends CustomResource<KeyValueStoreSpec, KeyValueStoreStatus> implements Namespaced {
+    /** Annotation of the resource: a new value restarts all pods, one after the other. */
+    public static final String RESTART = "stator.dev/restart";
+
     /**
      * Returns every node that the manifest asks for: pools in the order written, ordinals from 0, with overrides
      * applied.

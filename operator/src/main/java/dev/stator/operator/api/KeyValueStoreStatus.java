@@ -34,6 +34,9 @@ public record KeyValueStoreStatus(
         @JsonPropertyDescription("Version of Stator that the nodes run.") @Nullable
         String version,
 
+        @JsonPropertyDescription("Value of the annotation stator.dev/restart whose restart has ended last.") @Nullable
+        String restarted,
+
         @JsonPropertyDescription("Who owns which partitions, in short.") @Nullable
         Ring ring,
 
@@ -76,6 +79,7 @@ public record KeyValueStoreStatus(
                 nodes,
                 readyNodes,
                 version,
+                restarted,
                 ring,
                 operation,
                 plan,

@@ -42,8 +42,8 @@ public record NodeTemplate(
         @JsonPropertyDescription("Priority class of the pods.") @Size(min = 1, max = 253) @Nullable
         String priorityClassName,
 
-        @JsonPropertyDescription(
-                "Service account of the pods. They get no token of it. Default: the namespace's default account.")
+        @JsonPropertyDescription("Service account of the pods. They get no token for the API server. Default:"
+                + " the namespace's default account.")
         @Size(min = 1, max = 253)
         @Nullable
         String serviceAccountName,

@@ -31,9 +31,6 @@ public record Names(String store, String namespace) {
     /** Annotation of objects: the names of annotations that the operator has set. */
     public static final String ANNOTATED = "stator.dev/annotated";
 
-    /** Annotation of the resource: a new value restarts all pods, one after the other. */
-    public static final String RESTART = "stator.dev/restart";
-
     static final String VOLUME = "data";
     static final int HTTPS = 8443;
     public static final int INTERNODE = 7000;

@@ -24,15 +24,15 @@ final class Restarts {
                 .map(metadata -> metadata.getAnnotations())
                 .orElse(Map.of());
         SortedMap<String, String> restarts = new TreeMap<>();
-        for (String name : new String[] {Names.RESTART, OF_KUBECTL}) {
+        for (String name : new String[] {KeyValueStore.RESTART, OF_KUBECTL}) {
             if (before.containsKey(name)) {
                 restarts.put(name, before.get(name));
             }
         }
         Map<String, String> asked =
                 Objects.requireNonNullElse(store.getMetadata().getAnnotations(), Map.of());
-        if (asked.containsKey(Names.RESTART)) {
-            restarts.put(Names.RESTART, asked.get(Names.RESTART));
+        if (asked.containsKey(KeyValueStore.RESTART)) {
+            restarts.put(KeyValueStore.RESTART, asked.get(KeyValueStore.RESTART));
         }
         return restarts;
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Relates a ring to the pods that are ready: which partitions can be read and written, and how even the shares are. */
@@ -84,15 +85,31 @@ final class RingHealth {
 
     /** Returns a ready node that cannot reach others that are ready, with their names, as a part of a sentence. */
     Optional<String> cutOff() {
-        return Members.present(ring).stream()
-                .filter(member -> !cutOff.getOrDefault(member.id(), Set.of()).isEmpty())
-                .findFirst()
-                .map(member -> member.name() + " cannot reach "
-                        + NodeReadiness.named(cutOff.getOrDefault(member.id(), Set.of()).stream()
-                                .flatMap(store -> ring.member(store).stream())
-                                .map(Member::name)
-                                .sorted()
-                                .toList()));
+        return cutOffFrom(store -> ready);
+    }
+
+    /** Returns the same among nodes that share a partition. Only these dial each other until they succeed. */
+    Optional<String> cutOffOwners() {
+        return cutOffFrom(ring::neighboursOf);
+    }
+
+    private Optional<String> cutOffFrom(Function<StoreId, Set<StoreId>> needed) {
+        for (Member member : Members.present(ring)) {
+            Set<StoreId> missing = cutOff.getOrDefault(member.id(), Set.of());
+            if (missing.isEmpty()) {
+                continue;
+            }
+            List<String> names = needed.apply(member.id()).stream()
+                    .filter(missing::contains)
+                    .flatMap(store -> ring.member(store).stream())
+                    .map(Member::name)
+                    .sorted()
+                    .toList();
+            if (!names.isEmpty()) {
+                return Optional.of(member.name() + " cannot reach " + NodeReadiness.named(names));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the names of nodes that own partitions. */

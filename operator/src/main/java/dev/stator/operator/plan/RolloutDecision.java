@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides which pods may be replaced now by ones of the newest template. One group at a time ({@link RestartGroup}), of
@@ -22,6 +24,9 @@ import java.util.Set;
  *   <li>Other outdated pods are replaced only when the pods of all members are ready, the ring is published and
  *       stable, and every member reports that ring and the store that it names. The highest ordinal is the first, as
  *       with Kubernetes.
+ *   <li>They also wait until the owners of each partition reach each other, since nodes may still dial the old address
+ *       of a new pod.
+ *   <li>The first pod of a pool goes alone, so a template whose pods do not start costs one node.
  *   <li>Nodes that are not in the ring hold no data, so the others do not wait for them. Nor do they wait for a lost
  *       disk while nodes of the first version run: these cannot replace it before they are upgraded.
  * </ol>
@@ -37,6 +42,11 @@ public sealed interface RolloutDecision {
      * @param progress how many pods are done, in words
      */
     record Replace(List<NodePod> pods, int left, String progress) implements RolloutDecision {
+        /** Returns the replacement of the first pod only. */
+        public Replace alone() {
+            return new Replace(pods.subList(0, 1), left, progress);
+        }
+
         /** Returns the names of the pods if there are several: hosts must not drain others at the same time. */
         List<String> together() {
             return pods.size() == 1
@@ -86,23 +96,30 @@ public sealed interface RolloutDecision {
         String progress = progress(seen, templates);
         Optional<Hold> hold = LeavingVolumes.hold(seen).or(() -> unsettled(seen, templates));
         if (hold.isEmpty() && next.isReady()) {
-            hold = disturbed(seen);
+            hold = disturbed(seen).or(() -> cutOff(seen));
         }
         if (hold.isPresent()) {
             return new Wait(hold.get(), progress);
         }
-        List<NodePod> alike =
-                outdated.stream().filter(pod -> pod.isReady() == next.isReady()).toList();
+        Set<String> provenPools = updated(seen, templates).map(NodePod::pool).collect(Collectors.toSet());
+        List<NodePod> alike = outdated.stream()
+                .filter(pod -> pod.isReady() == next.isReady())
+                .filter(pod -> !pod.isReady() || provenPools.contains(pod.pool()))
+                .toList();
         List<NodePod> group = seen.ring()
+                .filter(ring -> alike.contains(next))
                 .map(ring -> RestartGroup.of(ring, alike, RestartGroup.podsMax(ring)))
                 .orElse(List.of(next));
         return new Replace(group, outdated.size(), progress);
     }
 
+    private static Stream<NodePod> updated(Observed seen, Map<String, String> templates) {
+        return seen.pods().values().stream()
+                .filter(pod -> pod.isReady() && pod.templateHash().equals(templates.get(pod.pool())));
+    }
+
     private static String progress(Observed seen, Map<String, String> templates) {
-        long done = seen.pods().values().stream()
-                .filter(pod -> pod.isReady() && pod.templateHash().equals(templates.get(pod.pool())))
-                .count();
+        long done = updated(seen, templates).count();
         int all = seen.pools().entrySet().stream()
                 .filter(pool -> templates.containsKey(pool.getKey()))
                 .mapToInt(pool -> pool.getValue().replicas())
@@ -147,6 +164,13 @@ public sealed interface RolloutDecision {
         return seen.pods().values().stream().noneMatch(pod -> pod.pool().equals(pool));
     }
 
+    private static Optional<Hold> cutOff(Observed seen) {
+        return seen.ring()
+                .flatMap(ring -> new RingHealth(ring, seen).cutOffOwners())
+                .map(who -> Hold.waiting(
+                        "NodesCutOff", who + "; if that lasts, check DNS and port 7000, or delete the pod"));
+    }
+
     /** Returns what forbids replacing a pod that serves. */
     private static Optional<Hold> disturbed(Observed seen) {
         Set<String> lost = seen.ring()
@@ -160,7 +184,10 @@ public sealed interface RolloutDecision {
                 .toList();
         for (NodePod pod : pods) {
             if (!pod.isReady()) {
-                return Optional.of(Hold.waiting("PodNotReady", "pod " + pod.name() + " is not ready"));
+                return Optional.of(Hold.waiting(
+                        "PodNotReady",
+                        "pod " + pod.name() + " is not ready"
+                                + pod.trouble().map(why -> ": " + why).orElse("")));
             }
         }
         if (seen.ring().isEmpty()) {

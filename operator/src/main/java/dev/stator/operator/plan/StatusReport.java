@@ -52,6 +52,7 @@ public final class StatusReport {
         Replication replication = store.getSpec().replication();
         Optional<RingHealth> live = seen.ring().map(ring -> new RingHealth(ring, seen));
         List<Condition> conditions = Conditions.of(store, seen, plan, certificates, conditionsBefore, now);
+        Condition ready = Conditions.find(conditions, "Ready").orElseThrow();
         return new KeyValueStoreStatus(
                 store.getMetadata().getGeneration(),
                 seen.clusterId(),
@@ -60,9 +61,9 @@ public final class StatusReport {
                 plan.sizes().values().stream().mapToInt(Integer::intValue).sum(),
                 (int) seen.pods().values().stream().filter(NodePod::isReady).count(),
                 version(seen),
+                restarted(store, plan, ready),
                 seen.ring().map(ring -> ring(ring, live.orElseThrow())).orElse(null),
-                operation(
-                        store, seen, plan, Conditions.find(conditions, "Ready").orElseThrow(), now),
+                operation(store, seen, plan, ready, now),
                 moves(seen, plan),
                 pools(store, seen, plan),
                 seen.ring()
@@ -109,6 +110,17 @@ public final class StatusReport {
                 .filter(version -> !version.isEmpty())
                 .forEach(versions::add);
         return versions.isEmpty() ? null : String.join(", ", versions);
+    }
+
+    /** An annotation changes no generation, so Ready alone cannot show whether the operator has seen it. */
+    private static @Nullable String restarted(KeyValueStore store, StorePlan plan, Condition ready) {
+        boolean hasEnded = plan.rollout() instanceof RolloutDecision.Done
+                && ready.getStatus().equals("True");
+        return Optional.ofNullable(store.getMetadata().getAnnotations())
+                .filter(annotations -> hasEnded)
+                .map(annotations -> annotations.get(KeyValueStore.RESTART))
+                .or(() -> Optional.ofNullable(store.getStatus()).map(KeyValueStoreStatus::restarted))
+                .orElse(null);
     }
 
     private static KeyValueStoreStatus.Ring ring(RingState ring, RingHealth live) {

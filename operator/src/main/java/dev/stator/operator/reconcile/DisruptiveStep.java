@@ -3,6 +3,7 @@ package dev.stator.operator.reconcile;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.dependent.StoreApi;
+import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.RingDocument;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.NodePod;
@@ -25,21 +26,27 @@ import java.util.stream.Collectors;
 final class DisruptiveStep {
     private static final Hold KEPT = Hold.waiting(
             "KeptByDisruptionBudget",
-            "the PodDisruptionBudget does not let a pod be evicted now: another one is missing");
+            "a PodDisruptionBudget or a webhook does not let a pod be evicted now, as when another one is missing");
 
     private final KeyValueStore store;
     private final StoreApi api;
     private final Nodes nodes;
+    private final Set<Names> refusedEviction;
     private final Pass.Running running;
     private final Consumer<StoreEvents.Event> events;
     private boolean hasActed;
     private Optional<RolloutDecision> kept = Optional.empty();
 
     DisruptiveStep(
-            KeyValueStore store, StoreApi api, Nodes nodes, Pass.Running running, Consumer<StoreEvents.Event> events) {
+            KeyValueStore store,
+            StoreApi api,
+            Pass.Shared shared,
+            Pass.Running running,
+            Consumer<StoreEvents.Event> events) {
         this.store = store;
         this.api = api;
-        this.nodes = nodes;
+        this.nodes = shared.nodes();
+        this.refusedEviction = shared.refusedEviction();
         this.running = running;
         this.events = events;
     }
@@ -84,10 +91,12 @@ final class DisruptiveStep {
 
     private void evict(RolloutDecision.Replace replace, List<Pod> pods) {
         Set<String> uids = replace.pods().stream().map(NodePod::uid).collect(Collectors.toSet());
+        refusedEviction.add(Names.of(store)); // first, since some refusals are exceptions
         boolean areGone = pods.stream()
                 .filter(pod -> uids.contains(pod.getMetadata().getUid()))
                 .allMatch(api::evict);
         if (areGone) {
+            refusedEviction.remove(Names.of(store));
             events.accept(StoreEvents.replaced(replace));
         } else {
             kept = Optional.of(new RolloutDecision.Wait(KEPT, replace.progress()));

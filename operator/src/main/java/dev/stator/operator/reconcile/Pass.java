@@ -64,6 +64,7 @@ final class Pass {
      * What all passes of an operator share.
      *
      * @param defaultImage the image of nodes whose store names none
+     * @param refusedEviction the stores whose last eviction has failed
      */
     record Shared(
             Nodes nodes,
@@ -71,7 +72,8 @@ final class Pass {
             String defaultImage,
             UpgradeTurns turns,
             LastAnswers heard,
-            StatusThrottle pace) {}
+            StatusThrottle pace,
+            Set<Names> refusedEviction) {}
 
     /** The objects that tell which data a store holds. {@code head} is the ConfigMap of the ring. */
     private record Found(
@@ -137,7 +139,7 @@ final class Pass {
         Running running = observe(data.clusterId(), found, tls);
         Observed seen = running.seen();
         StorePlan plan = StorePlan.decide(store, seen, names::endpoint, objects.templates());
-        plan = inTurn(plan, objects, running.pods());
+        plan = aloneAfterRefusal(inTurn(plan, objects, running.pods()));
 
         // 4. Read all objects with names of the store. If one belongs to another owner, change nothing.
         wantSecrets(tls, found.volumes());
@@ -235,6 +237,14 @@ final class Pass {
         return hold.map(why -> plan.with(new RolloutDecision.Later(why))).orElse(plan);
     }
 
+    /** A group forbids all drains while it is evicted. So after a refusal one pod is tried, under the usual budget. */
+    private StorePlan aloneAfterRefusal(StorePlan plan) {
+        return plan.rollout() instanceof RolloutDecision.Replace replace
+                        && shared.refusedEviction().contains(names)
+                ? plan.with(replace.alone())
+                : plan;
+    }
+
     private void wantSecrets(TlsSecrets tls, List<Volume> volumes) {
         for (Secret secret : tls.secrets()) {
             String name = secret.getMetadata().getName();
@@ -317,7 +327,7 @@ final class Pass {
                 .filter(object -> object.getKey() instanceof PodDisruptionBudget)
                 .allMatch(object -> StoreApi.isAsWanted(object.getKey(), object.getValue()));
         VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
-        DisruptiveStep step = new DisruptiveStep(store, api, shared.nodes(), running, this::record);
+        DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record);
         Optional<String> denial = WriteRefusal.of(() -> {
             sizes.remake(wanted, running.seen(), plan.growth());
             applyObjects(data);

@@ -84,7 +84,13 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         this.installation = installation;
         this.clock = clock;
         this.shared = new Pass.Shared(
-                nodes, new EventLog(client), defaultImage, turns, new LastAnswers(), new StatusThrottle());
+                nodes,
+                new EventLog(client),
+                defaultImage,
+                turns,
+                new LastAnswers(),
+                new StatusThrottle(),
+                ConcurrentHashMap.newKeySet());
     }
 
     /** Returns of each store whether it should serve and has partitions with too few nodes. */

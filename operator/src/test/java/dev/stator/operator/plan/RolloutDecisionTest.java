@@ -41,6 +41,15 @@ class RolloutDecisionTest {
     }
 
     @Test
+    void rolloutWaitsUntilOwnersReachTheNewPodButReplacesOneThatIsNotReady() {
+        Scene scene = Scene.serving().pod(1, "old", true).cutOff(0, 2);
+
+        assertThat(scene.decideRollout().heldBy().orElseThrow().message())
+                .startsWith(Scene.node(0) + " cannot reach " + Scene.node(2));
+        assertThat(scene.pod(1, "old", false).decideRollout()).isInstanceOf(RolloutDecision.Replace.class);
+    }
+
+    @Test
     void rolloutWaitsForAMissingPod() {
         assertThat(waitsBecause(Scene.serving().pod(0, "old", true).noPod(1))).isEqualTo("PodMissing");
     }

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decides which pods are replaced, when, and in which order of stores. */
 class RestartTest {
@@ -68,6 +70,20 @@ class RestartTest {
     }
 
     @Test
+    void statusNamesARestartOnlyWhenItsLastPodIsReady() {
+        cluster.applyAndRest(CART);
+        cluster.annotate("stator.dev/restart", "monday");
+
+        for (int pass = 0; pass < 10 && !cluster.lives().contains(SECOND[0]); pass++) {
+            cluster.work(1);
+            assertThat(cluster.status().restarted()).isNull();
+        }
+        cluster.rest();
+
+        assertThat(cluster.status().restarted()).isEqualTo("monday");
+    }
+
+    @Test
     void removedPoolWithDataRestartsOnlyForNewImages() {
         cluster.applyAndRest(CART + "  - {name: big, replicas: 1}\n");
 
@@ -96,6 +112,51 @@ class RestartTest {
 
     @Test
     void largeStoreReplacesPodsTogetherWhileHostsMayNotDrainOthers() {
+        FakeOperator operator = replaceTheFirstOfTwentyPods();
+
+        operator.reconcile(cluster.store());
+        assertThat(pods()).hasSize(20);
+        assertThat(budget().getMaxUnavailable().getIntVal()).isZero();
+        List<String> free = budget().getSelector().getMatchExpressions().get(0).getValues();
+        assertThat(free).hasSize(2).startsWith("cart-std-18");
+
+        operator.reconcile(cluster.store());
+        assertThat(pods())
+                .hasSize(18)
+                .noneMatch(pod -> free.contains(pod.getMetadata().getName()));
+        assertThat(Objects.requireNonNull(cluster.status().operation()).progress())
+                .isEqualTo("1 of 20 pods");
+
+        operator.reconcile(cluster.store());
+        assertThat(pods()).hasSize(18);
+        assertThat(budget().getMaxUnavailable().getIntVal()).isOne();
+        assertThat(budget().getSelector().getMatchExpressions()).isEmpty();
+        assertThat(cluster.nodes().lastAsked())
+                .as("nodes asked while pods are away")
+                .isZero();
+
+        cluster.settle();
+        operator.reconcile(cluster.store());
+        assertThat(cluster.status().operation().progress()).isEqualTo("3 of 20 pods");
+        assertThat(cluster.nodes().lastAsked())
+                .as("nodes asked before more pods go")
+                .isEqualTo(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 403, 500})
+    void refusedEvictionOfAGroupLetsHostsDrainAgain(int code) {
+        FakeOperator operator = replaceTheFirstOfTwentyPods();
+        cluster.answer("/api/v1/namespaces/shop/pods/cart-std-18/eviction", code);
+
+        cluster.rest(operator);
+
+        assertThat(budget().getMaxUnavailable().getIntVal()).isOne();
+        assertThat(budget().getSelector().getMatchExpressions()).isEmpty();
+        assertThat(cluster.message("Progressing")).contains(code == 429 ? "evicted" : "a test has said so");
+    }
+
+    private FakeOperator replaceTheFirstOfTwentyPods() {
         for (int host = 6; host < 20; host++) {
             cluster.api()
                     .resource(new NodeBuilder()
@@ -111,34 +172,10 @@ class RestartTest {
         FakeOperator operator = cluster.operator();
         operator.reconcile(cluster.store()); // writes the template
         cluster.settle();
-
         operator.reconcile(cluster.store());
-        assertThat(pods()).hasSize(20);
-        assertThat(budget().getMaxUnavailable().getIntVal()).isZero();
-        List<String> free = budget().getSelector().getMatchExpressions().get(0).getValues();
-        assertThat(free).hasSize(2).startsWith("cart-std-19");
-
-        operator.reconcile(cluster.store());
-        assertThat(pods())
-                .hasSize(18)
-                .noneMatch(pod -> free.contains(pod.getMetadata().getName()));
-        assertThat(Objects.requireNonNull(cluster.status().operation()).progress())
-                .isEqualTo("0 of 20 pods");
-
-        operator.reconcile(cluster.store());
-        assertThat(pods()).hasSize(18);
-        assertThat(budget().getMaxUnavailable().getIntVal()).isOne();
-        assertThat(budget().getSelector().getMatchExpressions()).isEmpty();
-        assertThat(cluster.nodes().lastAsked())
-                .as("nodes asked while pods are away")
-                .isZero();
-
+        assertThat(pods()).as("the first pod goes alone").hasSize(19);
         cluster.settle();
-        operator.reconcile(cluster.store());
-        assertThat(cluster.status().operation().progress()).isEqualTo("2 of 20 pods");
-        assertThat(cluster.nodes().lastAsked())
-                .as("nodes asked before more pods go")
-                .isEqualTo(20);
+        return operator;
     }
 
     private PodDisruptionBudgetSpec budget() {
