@@ -55,6 +55,12 @@ class LinksIT {
                 await(inUs, CART, "milk, tea");
                 awaitLink(eu, "InStep");
                 assertThat(eu.metric(0, "stator_link_sent_bytes_total")).isPositive();
+
+                us.stator("stop", "cart-std-1", "--kill").orFail();
+                us.stator("stop", "cart-std-2", "--kill").orFail();
+                put(inEu, GONE, "on one disk", WriteOptions.PLAIN);
+                awaitCatchingUp(eu, "quorum");
+                awaitCatchingUp(us, "cart-std-1, cart-std-2");
             }
         }
     }
@@ -77,6 +83,13 @@ class LinksIT {
                                         .sorted()
                                         .toList()
                                         .equals(List.of(values)));
+    }
+
+    private static void awaitCatchingUp(Cluster cluster, String reason) {
+        Awaitility.await("the reason in the status")
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() ->
+                        assertThat(cluster.status().at("/links/0").toString()).contains("CatchingUp", reason));
     }
 
     private static void awaitLink(Cluster cluster, String state) {

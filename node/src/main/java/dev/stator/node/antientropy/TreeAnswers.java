@@ -40,6 +40,9 @@ final class TreeAnswers {
         Reply.Reason reason = reasonAgainst(question);
         if (reason != null) {
             refuse(question, reason, reply);
+        } else if (question instanceof TreeRequest.CompareLeaves leaves
+                && leaves.root().isUnknown()) {
+            serveSynced(leaves, answer);
         } else if (question instanceof TreeRequest.CompareLeaves leaves) {
             serve(leaves, answer);
         } else if (question instanceof TreeRequest.CompareKeys keys) {
@@ -77,6 +80,15 @@ final class TreeAnswers {
         ClusterView now = view;
         long epoch = now == null ? 0 : now.ring().epoch().number();
         answer.accept(new Reply.Refused(question.id(), reason, epoch));
+    }
+
+    /**
+     * Links ask without a root. Their sums must have all writes that were taken before the question, and none that a
+     * power cut could undo (PROTOCOL rule 33).
+     */
+    private void serveSynced(TreeRequest.CompareLeaves question, Consumer<Reply> answer) {
+        context.records()
+                .whenDurable(() -> serve(question, reply -> context.records().whenDurable(() -> answer.accept(reply))));
     }
 
     private void serve(TreeRequest.CompareLeaves question, Consumer<Reply> answer) {

@@ -190,7 +190,8 @@ final class ReplicaWrites {
         Calls.Ask ask = store.equals(context.self()) ? null : Calls.Ask.WRITE;
         RequestId id = context.calls.open(store, ask, reply -> replied(store, reply));
         sent.put(id, store);
-        deliver(store, new Request.Write(id, route.fence(), key, context.remainingMillis(deadline), toSend));
+        boolean isHandoff = !route.readers().contains(context.self());
+        deliver(store, new Request.Write(id, route.fence(), key, context.remainingMillis(deadline), toSend, isHandoff));
     }
 
     /**

@@ -231,7 +231,7 @@ public final class HintBook {
         return weak;
     }
 
-    boolean isAnyCounted(int partition) {
+    public boolean isAnyCounted(int partition) {
         Amount amount = amounts.get(partition);
         return amount != null && amount.isAnyCounted();
     }

@@ -184,6 +184,7 @@ final class AdminPages implements Resources {
         entry.put("message", link.message());
         entry.put("sweep", link.store().sweep());
         entry.put("restored", link.store().isRestored());
+        entry.put("reliesOn", link.reliesOn());
         return entry;
     }
 

@@ -2,6 +2,7 @@ package dev.stator.node.kernel;
 
 import dev.stator.node.antientropy.AntiEntropy;
 import dev.stator.node.coordinator.Coordinator;
+import dev.stator.node.handoff.HintBook;
 import dev.stator.node.link.LocalShard;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.Reply;
@@ -12,7 +13,8 @@ import dev.stator.ring.Key;
 import java.util.function.Consumer;
 
 /** The rooms of a shard, as its links use them. */
-record LinkedRooms(Records records, Coordinator coordinator, AntiEntropy antiEntropy) implements LocalShard {
+record LinkedRooms(Records records, HintBook hints, Coordinator coordinator, AntiEntropy antiEntropy)
+        implements LocalShard {
     @Override
     public void read(Key key, RecordReader reader) {
         records.read(key, reader);
@@ -26,6 +28,16 @@ record LinkedRooms(Records records, Coordinator coordinator, AntiEntropy antiEnt
     @Override
     public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
         coordinator.arrive(record, timeoutMillis, then);
+    }
+
+    @Override
+    public boolean mayHaveUndeliveredHints(int partition) {
+        return !hints.isCounted() || hints.isAnyCounted(partition);
+    }
+
+    @Override
+    public long recordWrites() {
+        return records.writes();
     }
 
     @Override

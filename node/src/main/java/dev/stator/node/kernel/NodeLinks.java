@@ -72,6 +72,8 @@ public final class NodeLinks implements LinkInbox {
         } else if (request instanceof LinkRequest.States states
                 && !states.records().isEmpty()) {
             split(clusterId, other, states.records(), then);
+        } else if (request instanceof LinkRequest.Chunk chunk) {
+            serve(chunk.key().partition(partitions) % seats.size(), clusterId, other, request, then);
         } else {
             serve(partition % seats.size(), clusterId, other, request, then);
         }

@@ -165,11 +165,19 @@ public final class Shard {
                 new Listing(ports, calls, settings.partitions(), settings.readQuorum(), coordinator::latencyMillis);
         this.links = new Links(
                 new Links.Settings(
-                        settings.clusterId(), config.index(), config.count(), settings.partitions(), keepsLastOnly),
+                        settings.clusterId(),
+                        config.index(),
+                        config.count(),
+                        settings.partitions(),
+                        settings.writeQuorum(),
+                        keepsLastOnly,
+                        config.maxValueBytes(),
+                        config.maxSiblings()),
                 ports,
                 calls,
-                new LinkedRooms(records, coordinator, antiEntropy));
+                new LinkedRooms(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
+        replica.reportHandoffs(links::handedOff);
     }
 
     private final class OwnersOfLinks implements LinkedOwners {
@@ -362,6 +370,9 @@ public final class Shard {
         if (request instanceof Request.ToReplica toReplica) {
             Clock.Ticks deadline = ports.clock().monotonic().plusMillis(request.timeoutMillis());
             replica.serve(toReplica, reply -> {
+                if (reply instanceof Reply.Kept) {
+                    links.kept(from, request);
+                }
                 if (!ports.clock().monotonic().isAfter(deadline)) { // otherwise the sender no longer waits
                     ports.network().send(from, reply);
                 }

@@ -78,6 +78,7 @@ final class ArcScan {
                 if (scan instanceof Storage.Scan.Page page) {
                     pageRead(page, first, last, yields);
                 } else {
+                    context.readFailed();
                     then.accept(false);
                 }
             });

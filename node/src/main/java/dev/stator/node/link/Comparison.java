@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the keys that a linked store lacks and that no queue remembers (PROTOCOL rule 26):
  *
  * <ol>
- *   <li>A partition is due when the link comes up, its owners change, or a key of it is forgotten. Routine passes
- *       follow, each after twice the pause: they find what hints and repair have brought here meanwhile.
+ *   <li>A partition is due when the link comes up, or when it may have a write that no node has queued. Routine passes
+ *       follow, each after twice the pause: they find what the other store has lost.
  *   <li>The sums of each part are compared ({@link Arcs}). Each owner does so in an order of its own, so one of them
  *       sends a difference and the others find none.
  *   <li>Arcs that differ are compared again after {@value #SUSPICION_MILLIS} ms, since a write may be on its way.
@@ -34,7 +34,7 @@ final class Comparison {
     private static final int RUNNING_MAX = 16;
     private static final long LOOK_MILLIS_BESIDE_USERS = 200;
 
-    /** The time since which a routine pass is due: it adds nothing to the lag. */
+    /** The time since which a routine pass is due: it adds nothing to the lag until it fails. */
     private static final long ROUTINE = Long.MAX_VALUE;
 
     /** @param suspects the arcs that differed at the first look; null for the first look */
@@ -48,7 +48,6 @@ final class Comparison {
     private final Deque<Look> suspicions = new ArrayDeque<>();
     private final List<Look> running = new ArrayList<>();
     private final Deque<Runnable> scans = new ArrayDeque<>(); // the first one runs
-    private long begunAt;
     private long pauseMillis = PAUSE_MILLIS_MIN;
     private long passedAt;
 
@@ -60,14 +59,13 @@ final class Comparison {
 
     /** The link has come up, after it was down since that time. */
     void begin(long since) {
-        begunAt = context.now();
-        passedAt = begunAt;
-        context.settings.partitionsOfShard().forEach(partition -> want(partition, since));
+        passedAt = context.now();
+        wantAll(since);
         tick();
     }
 
-    long begunAt() {
-        return begunAt;
+    void wantAll(long since) {
+        context.settings.partitionsOfShard().forEach(partition -> want(partition, since));
     }
 
     void want(int partition, long since) {
@@ -96,7 +94,7 @@ final class Comparison {
         if (context.now() - passedAt >= pauseMillis) {
             passedAt = context.now();
             pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
-            context.settings.partitionsOfShard().forEach(partition -> want(partition, ROUTINE));
+            wantAll(ROUTINE);
         }
         List<Map.Entry<Integer, Long>> order = new ArrayList<>(wanted.entrySet());
         int parts = arcs().partsPerPartition();
@@ -133,8 +131,15 @@ final class Comparison {
     private void look(Look look) {
         running.add(look);
         OwnerAnswers.leaves(context, context.view().self(), arcs().ownPartition(look.part()), own -> {
-            if (!(own instanceof LinkReply.Sums here) || here.leaves().isEmpty()) {
-                ended(look, own instanceof LinkReply.Sums);
+            if (!(own instanceof LinkReply.Sums here)) {
+                if (context.sends(arcs().ownPartition(look.part()))) {
+                    context.readFailed();
+                }
+                ended(look, false);
+                return;
+            }
+            if (here.leaves().isEmpty()) {
+                ended(look, true);
                 return;
             }
             destination.ask(new LinkRequest.Leaves(arcs().otherPartition(look.part())), other -> {
@@ -187,7 +192,7 @@ final class Comparison {
             });
         } else {
             running.remove(look);
-            want(arcs().ownPartition(look.part()), look.since());
+            want(arcs().ownPartition(look.part()), Math.min(look.since(), context.now()));
         }
     }
 }

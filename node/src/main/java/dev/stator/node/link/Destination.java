@@ -12,6 +12,11 @@ interface Destination {
 
     int partitions();
 
+    boolean takesChunks();
+
+    /** Is a key that the store has failed to keep sure to be found again? */
+    boolean mayForget();
+
     /** Are users served there or here? Then catching up yields to them. */
     boolean hasUsers();
 

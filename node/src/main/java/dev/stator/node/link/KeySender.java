@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Keys wait in a {@link KeyQueue}. In their turn their newest states are read, and sent in a batch.
  *   <li>A window limits the bytes on their way. It grows with quick answers, and halves with slow ones.
+ *   <li>A large state waits in a queue of its own for the {@link ChunkSender}.
  *   <li>A key that was not kept is tried again in the next second, without bytes until the other store asks for them.
  *   <li>A key that finds no room, or fails {@value #ATTEMPTS_MAX} times, is left to the comparison.
  * </ol>
@@ -31,7 +32,8 @@ final class KeySender {
     }
 
     // For all shards of a node together.
-    private static final long QUEUE_BYTES_MAX = 7 << 20;
+    private static final long QUEUE_BYTES_MAX = 6 << 20;
+    private static final long LARGE_BYTES_MAX = 1 << 20;
     private static final long RETRY_BYTES_MAX = 1 << 20;
     private static final long WINDOW_BYTES_MAX = 4 << 20;
 
@@ -43,13 +45,15 @@ final class KeySender {
     private static final long QUICK_MILLIS = 1_000;
 
     /** A state that was read longer ago is not sent, since messages have an age (PROTOCOL rule 15). */
-    private static final long READ_MILLIS_MAX = 2_000;
+    static final long READ_MILLIS_MAX = 2_000;
 
     private final LinkContext context;
     private final Destination destination;
     private final Forgetting forgetting;
     private final KeyQueue queue;
     private final KeyQueue retries;
+    private final KeyQueue large;
+    private final ChunkSender chunks;
     private final List<Batch> batches = new ArrayList<>();
     private long windowBytes = WINDOW_BYTES_MIN;
     private long sentBytes;
@@ -61,6 +65,8 @@ final class KeySender {
         this.forgetting = forgetting;
         this.queue = new KeyQueue(QUEUE_BYTES_MAX / context.settings.shards());
         this.retries = new KeyQueue(RETRY_BYTES_MAX / context.settings.shards());
+        this.large = new KeyQueue(LARGE_BYTES_MAX / context.settings.shards());
+        this.chunks = new ChunkSender(context, destination, large, this::retry);
     }
 
     void add(Key key, long since, boolean withBytes) {
@@ -73,18 +79,20 @@ final class KeySender {
         while (retries.size() > 0) {
             add(queue, retries.remove());
         }
+        chunks.resume();
         gather();
     }
 
     /** How many keys wait for their turn. */
     int waiting() {
-        return queue.size() + retries.size();
+        return queue.size() + retries.size() + large.size();
     }
 
     /** Since when the oldest key waits or is on its way; {@link Long#MAX_VALUE} without any. */
     long waitingSince() {
         return Stream.concat(
-                        Stream.of(queue.all(), retries.all()), batches.stream().map(batch -> batch.keys))
+                        Stream.of(queue.all(), retries.all(), large.all(), chunks.underWay()),
+                        batches.stream().map(batch -> batch.keys))
                 .flatMap(Collection::stream)
                 .mapToLong(Waiting::since)
                 .min()
@@ -92,13 +100,20 @@ final class KeySender {
     }
 
     private void add(KeyQueue to, Waiting one) {
-        if (one.failures() >= ATTEMPTS_MAX || !to.add(one)) {
+        if (one.failures() >= ATTEMPTS_MAX && destination.mayForget() || !to.add(one)) {
             forgetting.forgotten(one.key().partition(context.settings.partitions()), one.since());
         }
     }
 
     private void retry(Waiting one) {
         add(retries, new Waiting(one.key(), one.since(), false, one.failures() + 1));
+    }
+
+    /** What became of the state at this place of a request. */
+    static LinkReply.Outcome outcome(LinkReply reply, int place) {
+        return reply instanceof LinkReply.Outcomes all && place < all.outcomes().size()
+                ? all.outcomes().get(place)
+                : LinkReply.Outcome.LATER;
     }
 
     private void gather() {
@@ -129,22 +144,30 @@ final class KeySender {
                 return;
             }
             Waiting next = queue.remove();
+            keys.add(next); // it counts for the lag while it is read
             context.shard.read(
                     next.key(),
                     RecordReader.of(
                             record -> {
-                                take(next, record.state());
+                                take(keys.remove(keys.size() - 1), record.state());
                                 fill();
                             },
                             () -> {
-                                retry(next);
+                                context.readFailed();
+                                retry(keys.remove(keys.size() - 1));
                                 fill();
                             }));
         }
 
         private void take(Waiting one, KeyState whole) {
-            if (!whole.isAbsent() && context.sends(one.key().partition(context.settings.partitions()))) {
-                KeyState state = one.withBytes() ? whole : whole.withoutBytes();
+            if (!context.sends(one.key(), whole)) {
+                return;
+            }
+            KeyState state = one.withBytes() ? whole : whole.withoutBytes();
+            if (chunks.isNeededFor(state)) {
+                add(large, one);
+                chunks.resume();
+            } else {
                 keys.add(one);
                 records.add(new Reply.KeyRecord(one.key(), state));
                 bytes += PER_STATE_BYTES + one.key().bytes().length + state.valueBytes();
@@ -168,10 +191,7 @@ final class KeySender {
             boolean isAnyTaken = false;
             for (int i = 0; i < keys.size(); i++) {
                 Waiting one = keys.get(i);
-                LinkReply.Outcome outcome = reply instanceof LinkReply.Outcomes all
-                                && i < all.outcomes().size()
-                        ? all.outcomes().get(i)
-                        : LinkReply.Outcome.LATER;
+                LinkReply.Outcome outcome = outcome(reply, i);
                 isAnyTaken |= outcome != LinkReply.Outcome.LATER;
                 if (outcome == LinkReply.Outcome.BYTES_MISSING && !one.withBytes()) {
                     add(queue, new Waiting(one.key(), one.since(), true, one.failures()));
@@ -180,6 +200,7 @@ final class KeySender {
                 }
             }
             if (!isAnyTaken || context.now() - begun > QUICK_MILLIS) {
+                chunks.shrinkIfSlow(bytes, context.now() - begun);
                 windowBytes = Math.max(WINDOW_BYTES_MIN, windowBytes / 2);
             } else if (2 * sentBytes >= windowBytes) {
                 windowBytes = Math.min(WINDOW_BYTES_MAX / context.settings.shards(), windowBytes + bytes / 2);

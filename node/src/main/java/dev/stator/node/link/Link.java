@@ -1,5 +1,6 @@
 package dev.stator.node.link;
 
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
@@ -9,6 +10,7 @@ import dev.stator.node.port.Timers;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.node.view.LinkedStore;
 import dev.stator.ring.Key;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,6 +21,7 @@ import java.util.function.Consumer;
  *   <li>It says hello each second. The link is up while the other store welcomes it and {@link LinkDecision} agrees.
  *   <li>Failures count after {@value #PATIENCE_MILLIS} ms, since another node of that store may take over.
  *   <li>While the link is up, {@link KeySender} sends keys. Whenever it comes up, {@link Comparison} begins anew.
+ *   <li>The lag is the age of the oldest {@link Backlog}.
  * </ol>
  *
  * One loop.
@@ -26,7 +29,10 @@ import java.util.function.Consumer;
 final class Link implements Destination {
     private static final long PATIENCE_MILLIS = 5_000;
     private static final long HELLO_MILLIS = 4_000;
-    private static final long IN_STEP_MILLIS = 10_000;
+    /** After a failure, a link is not in step with this lag already. */
+    private static final long FAILING_MILLIS = 2_000;
+    /** A failure explains the lag for so long, which is longer than a request takes to fail. */
+    private static final long FAILURE_SHOWN_MILLIS = 12_000;
 
     /** Further keys are left to the comparison, which yields to users as a queue does not. */
     private static final int WAITING_WHILE_DOWN_MAX = 256;
@@ -38,7 +44,14 @@ final class Link implements Destination {
     private final LinkNetwork network;
     private final KeySender sender;
     private final Comparison comparison;
+    private final ThirdStores thirdStores;
+    private final LagNote lagNote;
     private LinkedStore store;
+    private LinkDetails details = LinkDetails.UNKNOWN;
+    private String failure = "";
+    private long failedAt = Long.MIN_VALUE;
+    private long heardAt = Long.MIN_VALUE;
+    private boolean isAnswering;
     private LinkSeen.State state = LinkSeen.State.CATCHING_UP;
     private String message = "no answer yet";
     private boolean isUp;
@@ -55,7 +68,18 @@ final class Link implements Destination {
         this.store = store;
         this.sender = new KeySender(context, this, this::forgotten);
         this.comparison = new Comparison(context, this, sender);
-        this.welcomedAt = context.now();
+        this.thirdStores = new ThirdStores(context, store.clusterId(), comparison);
+        this.lagNote = new LagNote(context, store.clusterId());
+        this.welcomedAt = context.unknownAge();
+    }
+
+    /** {@code then} runs later, when the link is ready to tick. */
+    void open(Runnable then) {
+        lagNote.read(then);
+    }
+
+    boolean isOpen() {
+        return lagNote.isRead();
     }
 
     LinkedStore store() {
@@ -74,9 +98,35 @@ final class Link implements Destination {
         storeChanged(new LinkedStore(store.name(), store.clusterId(), true, 0, false));
     }
 
-    /** A former owner, or one that is out of reach now, may have had keys to send. */
-    void ownersChanged(int partition) {
-        forgotten(partition, context.now());
+    /** The partition may have writes of any age that no node has queued. */
+    void compare(int partition) {
+        comparison.want(partition, context.unknownAge());
+    }
+
+    /** Does the other store send its own writes to that third store? One that tells no details is taken to. */
+    boolean isSendingTo(String clusterId) {
+        return isUp
+                && isAnswering
+                && (!details.isKnown()
+                        || details.linkTo(clusterId)
+                                .filter(LinkDetails.Named::isUp)
+                                .isPresent());
+    }
+
+    /** Notes a sign of life of the other store. */
+    void heard() {
+        heardAt = context.now();
+    }
+
+    /** May writes of the other store be on their way to this node? */
+    boolean mayBeSendingHere() {
+        return heardAt > context.now() - Message.AGE_MILLIS_MAX - LinkContext.OWNERS_MILLIS;
+    }
+
+    /** Notes why a key or a comparison did not get through. */
+    void failed(String reason) {
+        failure = reason;
+        failedAt = context.now();
     }
 
     private void forgotten(int partition, long since) {
@@ -99,6 +149,17 @@ final class Link implements Destination {
     }
 
     @Override
+    public boolean takesChunks() {
+        return details.level() >= LinkRequest.Chunk.LEVEL;
+    }
+
+    /** A store of level 0 answers a comparison from one disk, and so hides a key that is not on W. */
+    @Override
+    public boolean mayForget() {
+        return details.isKnown();
+    }
+
+    @Override
     public void send(Key key) {
         if (isUp || sender.waiting() < WAITING_WHILE_DOWN_MAX) {
             sender.add(key, context.now(), true);
@@ -116,6 +177,11 @@ final class Link implements Destination {
             if (isUseless) {
                 network.reconnect(store.clusterId());
             }
+            if (reply instanceof LinkReply.Failed failed && !(request instanceof LinkRequest.Tombstones)) {
+                failed(failed.reason());
+            } else if (reply instanceof LinkReply.Outcomes all && all.outcomes().contains(LinkReply.Outcome.LATER)) {
+                failed("the other store cannot write to a quorum of its replicas, which are down, full or overloaded");
+            }
             then.accept(reply);
         };
         Timers.Timer timeout = context.ports.timers().after(isHello ? HELLO_MILLIS : Message.AGE_MILLIS_MAX, () -> {
@@ -131,19 +197,30 @@ final class Link implements Destination {
     }
 
     /** Called each second. */
-    LinkSeen tick() {
+    LinkSeen tick(Backlog unsendable, List<String> reachableMembers) {
         if (!store.isPaused() && !isGreeting && context.view != null) {
             greet();
         }
         long now = context.now();
-        long since = Math.min(sender.waitingSince(), comparison.dueSince());
-        if (isUp()) {
-            boolean hasCompared = state == LinkSeen.State.IN_STEP || since > comparison.begunAt();
-            state = hasCompared && since > now - IN_STEP_MILLIS ? LinkSeen.State.IN_STEP : LinkSeen.State.CATCHING_UP;
+        Backlog others = unsendable.and(thirdStores.tick());
+        long ownSince = Math.min(sender.waitingSince(), comparison.dueSince());
+        boolean isFailing =
+                failedAt > now - FAILURE_SHOWN_MILLIS && failedAt >= ownSince && ownSince < now - FAILING_MILLIS;
+        Backlog backlog = new Backlog(ownSince, isFailing ? failure : "").and(others);
+        long lagMillis = now - lagNote.update(Math.min(backlog.since(), isUp ? now : welcomedAt));
+        if (isUp) {
+            state = isFailing || lagMillis >= LinkContext.IN_STEP_MILLIS
+                    ? LinkSeen.State.CATCHING_UP
+                    : LinkSeen.State.IN_STEP;
+            message = backlog.reason();
             sender.tick();
             comparison.tick();
         }
-        return new LinkSeen(store, state, now - Math.min(since, isUp() ? now : welcomedAt), sender.waiting(), message);
+        List<String> differences = isUp
+                ? LinkDecision.differences(context.settings.clusterId(), context.details(), store, details)
+                : List.of();
+        return new LinkSeen(store, state, lagMillis, sender.waiting(), message, reachableMembers)
+                .remarking(String.join("; ", differences));
     }
 
     private void greet() {
@@ -152,13 +229,16 @@ final class Link implements Destination {
         long askedMillis = context.ports.clock().wall().millis();
         ask(new LinkRequest.Hello(), reply -> {
             isGreeting = false;
+            isAnswering = reply instanceof LinkReply.Welcome;
             if (store.isPaused()) {
                 return;
             }
             if (reply instanceof LinkReply.Welcome welcome) {
+                heard();
+                details = welcome.details();
                 welcomed(welcome.profile(), LinkDecision.isBehind(known, welcome.profile()), askedMillis);
             } else if (reply instanceof LinkReply.Refused refused) {
-                refused(refused.reason());
+                refused(refused);
             } else if (reply instanceof LinkReply.Failed failed
                     && (!isUp() || context.now() - welcomedAt > PATIENCE_MILLIS)) {
                 down(LinkSeen.State.UNREACHABLE, failed.reason());
@@ -177,23 +257,25 @@ final class Link implements Destination {
         Optional<String> refusal = LinkDecision.refusal(store, own, other)
                 .or(() -> LinkDecision.clockRefusal(askedMillis, other, own.wallMillis()));
         if (refusal.isPresent()) {
-            refused(refusal.get());
+            refused(new LinkReply.Refused(refusal.get()));
             return;
         }
         if (!isUp()) {
             state = LinkSeen.State.CATCHING_UP;
-            message = "";
+            failedAt = Long.MIN_VALUE;
             isUp = true;
             partitions = other.partitions();
             sender.tick();
-            comparison.begin(welcomedAt);
+            comparison.begin(Math.min(welcomedAt, context.unknownAge()));
         }
         welcomedAt = context.now();
     }
 
     /** The reason may lie with one node: its clock is wrong, or it has not heard of the link yet. */
-    private void refused(String reason) {
-        down(LinkSeen.State.REFUSED, reason);
+    private void refused(LinkReply.Refused refusal) {
+        down(
+                refusal.equals(LinkReply.Refused.PAUSED) ? LinkSeen.State.PAUSED : LinkSeen.State.REFUSED,
+                refusal.reason());
         network.reconnect(store.clusterId());
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.node.link;
 
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
@@ -7,9 +8,13 @@ import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.StoreId;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,6 +25,9 @@ final class LinkContext {
     /** How long a node waits for the owners of its own store. */
     static final int OWNERS_MILLIS = 4_000;
 
+    /** A link is in step while its lag is shorter. */
+    static final long IN_STEP_MILLIS = 10_000;
+
     final Links.Settings settings;
     final Ports ports;
     final LocalShard shard;
@@ -29,6 +37,7 @@ final class LinkContext {
     @Nullable
     ClusterView view;
 
+    Map<String, Link> links = Map.of(); // by cluster id
     long adopted; // the sweep number of this shard
     long drained; // by all members
 
@@ -43,6 +52,15 @@ final class LinkContext {
     /** Monotonic milliseconds. */
     long now() {
         return Math.floorDiv(ports.clock().monotonic().nanos(), 1_000_000L);
+    }
+
+    /** The time that counts for writes whose age is unknown: no link is in step while they wait. */
+    long unknownAge() {
+        return now() - IN_STEP_MILLIS;
+    }
+
+    void readFailed() {
+        links.values().forEach(link -> link.failed("a node of this store cannot read its own records"));
     }
 
     ClusterView view() {
@@ -68,6 +86,18 @@ final class LinkContext {
                 isActive && drained > 0,
                 hasUsers(),
                 ports.clock().wall().millis());
+    }
+
+    LinkDetails details() {
+        List<LinkDetails.Named> named = links.values().stream()
+                .map(link ->
+                        new LinkDetails.Named(link.store().name(), link.store().clusterId(), link.isUp()))
+                .toList();
+        return new LinkDetails(LinkDetails.LEVEL, settings.maxValueBytes(), settings.maxSiblings(), named);
+    }
+
+    boolean sends(Key key, KeyState state) {
+        return !state.isAbsent() && sends(key.partition(settings.partitions()));
     }
 
     /** Only an owner that reads ask sends its records (PROTOCOL rule 22). */

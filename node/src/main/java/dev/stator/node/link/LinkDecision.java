@@ -1,8 +1,11 @@
 package dev.stator.node.link;
 
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.port.Change;
 import dev.stator.node.view.LinkedStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides whether two stores may exchange keys (PROTOCOL rules 29 and 30). Reasons read alike at both. Pure. */
@@ -27,6 +30,40 @@ final class LinkDecision {
                     + "give it up and link a new, empty store");
         }
         return Optional.empty();
+    }
+
+    /** Describes what a person should know of two stores that exchange keys all the same. */
+    static List<String> differences(String ownClusterId, LinkDetails own, LinkedStore store, LinkDetails other) {
+        if (!other.isKnown()) {
+            return List.of(store.name() + " runs an older release, which confirms a comparison by one replica alone: "
+                    + "upgrade it before you delete this store");
+        }
+        List<String> all = new ArrayList<>();
+        String consequence = ": no tombstone is purged until every store names all others";
+        for (LinkDetails.Named third : own.links()) {
+            if (!third.clusterId().equals(store.clusterId())
+                    && other.linkTo(third.clusterId()).isEmpty()) {
+                all.add(store.name() + " does not name " + third.name() + " in its links" + consequence);
+            }
+        }
+        for (LinkDetails.Named third : other.links()) {
+            if (!third.clusterId().equals(ownClusterId)
+                    && own.linkTo(third.clusterId()).isEmpty()) {
+                all.add(store.name() + " names " + third.name() + " in its links, and this store does not"
+                        + consequence);
+            }
+        }
+        limit("maxValueBytes", own.maxValueBytes(), store, other.maxValueBytes())
+                .ifPresent(all::add);
+        limit("maxSiblings", own.maxSiblings(), store, other.maxSiblings()).ifPresent(all::add);
+        return all;
+    }
+
+    private static Optional<String> limit(String name, int own, LinkedStore store, int other) {
+        return own == other
+                ? Optional.empty()
+                : Optional.of("limits." + name + " is " + own + " here and " + other + " in " + store.name()
+                        + ": one store may serve what it refuses in a put, so give both the same limits");
     }
 
     /** Is the node further behind than a member can be? A new one is, until it has heard the other members. */

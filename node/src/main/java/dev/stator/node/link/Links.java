@@ -3,6 +3,7 @@ package dev.stator.node.link;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.Request;
 import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
@@ -32,56 +33,95 @@ import org.jspecify.annotations.Nullable;
 /** The links of one shard to other stores (PROTOCOL §6). Without any it does nothing, and has no timer. One loop. */
 public final class Links {
     private static final long TICK_MILLIS = 1_000;
+    /** An older report is that of a loop that stands still. */
+    private static final long REPORT_MILLIS_MAX = 3_000;
 
     /**
      * @param shard partition p belongs to it if p mod {@code shards} is {@code shard}
      * @param keepsLastOnly whether the store is LastWriteWins
      */
-    public record Settings(String clusterId, int shard, int shards, int partitions, boolean keepsLastOnly) {
+    public record Settings(
+            String clusterId,
+            int shard,
+            int shards,
+            int partitions,
+            int writeQuorum,
+            boolean keepsLastOnly,
+            int maxValueBytes,
+            int maxSiblings) {
         IntStream partitionsOfShard() {
             return IntStream.iterate(shard, partition -> partition < partitions, partition -> partition + shards);
         }
     }
 
+    private record Report(long at, List<LinkSeen> links) {}
+
     private final LinkContext context;
     private final OwnStore own;
-    private Map<String, Link> links = Map.of(); // by cluster id
+    private final UnsendableWrites unsendable;
     private long linkSet;
     private Timers.@Nullable Timer timer;
-    private volatile List<LinkSeen> seen = List.of(); // written on the loop alone
+    private volatile Report report = new Report(0, List.of()); // written on the loop alone
 
     public Links(Settings settings, Ports ports, Calls calls, LocalShard shard) {
         this.context = new LinkContext(settings, ports, calls, shard);
         this.own = new OwnStore(context);
+        this.unsendable = new UnsendableWrites(context);
     }
 
     /** @param network answers on this shard's loop, and never inside the call */
     public void storesChanged(List<LinkedStore> stores, LinkNetwork network) {
-        Map<String, Link> before = new LinkedHashMap<>(links);
-        links = new LinkedHashMap<>();
+        Map<String, Link> before = new LinkedHashMap<>(context.links);
+        Map<String, Link> links = new LinkedHashMap<>();
         for (LinkedStore store : stores) {
-            Link link = Objects.requireNonNullElseGet(
-                    before.remove(store.clusterId()), () -> new Link(context, network, store));
+            Link link = Objects.requireNonNullElseGet(before.remove(store.clusterId()), () -> open(store, network));
             link.storeChanged(store);
             links.put(store.clusterId(), link);
         }
         before.values().forEach(Link::close);
+        boolean isFirst = context.links.isEmpty() && !links.isEmpty();
+        context.links = links;
         Set<String> ids = new TreeSet<>(links.keySet());
         ids.add(context.settings.clusterId());
         linkSet = links.isEmpty() ? 0 : WriteIdentity.hash(String.join(" ", ids).getBytes(StandardCharsets.UTF_8)) | 1;
+        if (isFirst && context.view != null) {
+            review(null, context.view);
+        }
         tick();
+    }
+
+    private Link open(LinkedStore store, LinkNetwork network) {
+        Link link = new Link(context, network, store);
+        link.open(this::tick);
+        return link;
     }
 
     public void viewChanged(ClusterView next) {
         ClusterView before = context.view;
         context.view = next;
-        if (before != null && !links.isEmpty()) {
-            context.settings
-                    .partitionsOfShard()
-                    .filter(partition -> context.sends(partition)
-                            && !ownersInReach(before, partition).equals(ownersInReach(next, partition)))
-                    .forEach(partition -> links.values().forEach(link -> link.ownersChanged(partition)));
+        if (linkSet != 0) {
+            review(before, next);
         }
+    }
+
+    /** A former owner, an unreachable one, or an earlier process of this node may have had keys to send. */
+    private void review(@Nullable ClusterView before, ClusterView next) {
+        unsendable.viewChanged(next);
+        context.settings.partitionsOfShard().forEach(partition -> {
+            if (before == null || !ownersInReach(before, partition).equals(ownersInReach(next, partition))) {
+                takeOver(partition);
+                if (before == null
+                        || ownersInReach(before, partition).contains(next.self()) && !context.sends(partition)) {
+                    unsendable.handedOver();
+                }
+            }
+        });
+    }
+
+    /** From now on this node answers for all that it holds of the partition (PROTOCOL rule 34). */
+    private void takeOver(int partition) {
+        context.links.values().forEach(link -> link.compare(partition));
+        unsendable.countHints(partition);
     }
 
     private static List<StoreId> ownersInReach(ClusterView view, int partition) {
@@ -101,8 +141,38 @@ public final class Links {
     /** A user's write of this key has ended at its coordinator (PROTOCOL rule 23). */
     public void written(Key key) {
         if (linkSet != 0) {
-            links.values().forEach(link -> link.send(key));
+            int partition = partitionOf(key);
+            if (context.sends(partition)) {
+                context.links.values().forEach(link -> link.send(key));
+            } else {
+                unsendable.handedOver();
+            }
+            unsendable.countHints(partition);
         }
+    }
+
+    /** A node that is no owner has changed this key's record here, as by hinted handoff. */
+    public void handedOff(Key key) {
+        if (linkSet != 0) {
+            takeOver(partitionOf(key));
+        }
+    }
+
+    /** This node has kept another node's write or hint. Only a reachable owner is relied on to send it. */
+    public void kept(StoreId from, Request request) {
+        if (linkSet == 0) {
+            return;
+        }
+        ClusterView view = context.view();
+        if (!view.isReachable(from)
+                || request instanceof Request.Hint
+                        && !view.placementOf(request.key()).readers().contains(from)) {
+            takeOver(partitionOf(request.key()));
+        }
+    }
+
+    private int partitionOf(Key key) {
+        return key.partition(context.settings.partitions());
     }
 
     /** The hash of the ids of this store and all linked ones, paused ones too; 0 without links. */
@@ -112,7 +182,7 @@ public final class Links {
 
     /** Runs a {@link PurgeRound} for old tombstones of one partition. */
     public void agree(List<TreeRequest.KeySum> keys, Runnable ended) {
-        List<Destination> stores = new ArrayList<>(links.values());
+        List<Destination> stores = new ArrayList<>(context.links.values());
         stores.add(own);
         new PurgeRound(context.ports.timers(), stores, linkSet, ended).start(keys);
     }
@@ -120,15 +190,20 @@ public final class Links {
     /** Serves a request whose keys or partition belong to this shard. */
     public void serve(
             String clusterId, LinkProfile other, LinkRequest request, Clock.Ticks arrived, Consumer<LinkReply> then) {
-        objection(links.get(clusterId), other).ifPresentOrElse(then, () -> own.serve(request, arrived, then));
+        Link link = context.links.get(clusterId);
+        if (link == null) {
+            then.accept(new LinkReply.Refused("the other store does not name this one in its links"));
+            return;
+        }
+        objection(link, other).ifPresentOrElse(then, () -> {
+            link.heard();
+            own.serve(request, arrived, then);
+        });
     }
 
-    private Optional<LinkReply> objection(@Nullable Link link, LinkProfile other) {
-        if (link == null) {
-            return Optional.of(new LinkReply.Refused("the other store does not name this one in its links"));
-        }
+    private Optional<LinkReply> objection(Link link, LinkProfile other) {
         if (link.store().isPaused()) {
-            return Optional.of(new LinkReply.Refused("the other store has paused the link"));
+            return Optional.of(LinkReply.Refused.PAUSED);
         }
         if (context.view == null) {
             return Optional.of(new LinkReply.Failed("the other store's node is not ready"));
@@ -140,17 +215,29 @@ public final class Links {
         return refusal.map(LinkReply.Refused::new);
     }
 
-    /** The links, up to a second ago. Any thread. */
+    /** The links as of the last tick. From a second on, a lag includes the time since. Any thread. */
     public List<LinkSeen> seen() {
-        return seen;
+        Report last = report;
+        long ageMillis = context.now() - last.at();
+        return last.links().stream()
+                .map(link -> link.lagMillis() + ageMillis < TICK_MILLIS
+                        ? link
+                        : link.later(ageMillis, ageMillis > REPORT_MILLIS_MAX))
+                .toList();
     }
 
     private void tick() {
         if (timer != null) {
             timer.cancel();
         }
-        timer = links.isEmpty() ? null : context.ports.timers().after(TICK_MILLIS, this::tick);
-        seen = links.values().stream().map(Link::tick).toList();
+        timer = context.links.isEmpty() ? null : context.ports.timers().after(TICK_MILLIS, this::tick);
+        Backlog backlog = unsendable.tick();
+        report = new Report(
+                context.now(),
+                context.links.values().stream()
+                        .filter(Link::isOpen)
+                        .map(link -> link.tick(backlog, unsendable.reachableMembers()))
+                        .toList());
         own.tick();
     }
 }

@@ -18,6 +18,12 @@ public interface LocalShard {
     /** Brings a state to the owners of its key. */
     void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then);
 
+    /** May this shard keep hints of the partition that fewer than W owners hold? */
+    boolean mayHaveUndeliveredHints(int partition);
+
+    /** A number that grows with each change of a record. */
+    long recordWrites();
+
     /** The recent p99 latency of users' requests; 0 if there were none for a second. */
     long userLatencyMillis();
 

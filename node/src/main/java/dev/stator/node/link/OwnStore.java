@@ -8,21 +8,28 @@ import java.util.function.Consumer;
 
 /** Serves what linked stores ask of this shard. A purge asks it too, as one more of the stores. One loop. */
 final class OwnStore implements Destination {
+    private static final long CHUNKS_BYTES_MAX = 32 << 20; // for all shards of a node together
+    private static final long CHUNKS_IDLE_MILLIS_MAX = 20_000;
+
     private final LinkContext context;
+    private final ChunkBuffers chunks;
     private final Arrivals arrivals;
     private final KeySender sender;
 
     OwnStore(LinkContext context) {
         this.context = context;
+        this.chunks = new ChunkBuffers(CHUNKS_BYTES_MAX / context.settings.shards());
         this.arrivals = new Arrivals(context);
         this.sender = new KeySender(context, this, (partition, since) -> {}); // the next round sends the key again
     }
 
     void serve(LinkRequest request, Clock.Ticks arrived, Consumer<LinkReply> then) {
         if (request instanceof LinkRequest.Hello) {
-            then.accept(new LinkReply.Welcome(context.profile()));
+            then.accept(new LinkReply.Welcome(context.profile(), context.details()));
+        } else if (request instanceof LinkRequest.Chunk chunk) {
+            then.accept(new LinkReply.Received(chunks.add(chunk, context.now())));
         } else if (request instanceof LinkRequest.States states) {
-            arrivals.add(states.records(), arrived, then);
+            arrivals.add(states.records().stream().map(chunks::completed).toList(), arrived, then);
         } else if (request instanceof LinkRequest.Leaves leaves) {
             OwnerAnswers.leaves(context, leaves.partition(), then);
         } else if (request instanceof LinkRequest.Tombstones tombstones) {
@@ -34,6 +41,17 @@ final class OwnStore implements Destination {
 
     void tick() {
         sender.tick();
+        chunks.expire(context.links.isEmpty() ? Long.MAX_VALUE : context.now() - CHUNKS_IDLE_MILLIS_MAX);
+    }
+
+    @Override
+    public boolean takesChunks() {
+        return false;
+    }
+
+    @Override
+    public boolean mayForget() {
+        return true;
     }
 
     @Override

@@ -21,15 +21,21 @@ import java.util.function.Consumer;
 final class OwnerAnswers {
     private OwnerAnswers() {}
 
-    /** Any owner that reads ask will do: one that knows less causes needless states, and no loss. */
+    /** Answers with the sums that W owners hold on their disks. */
     static void leaves(LinkContext context, int partition, Consumer<LinkReply> then) {
         ClusterView view = context.view();
         List<StoreId> readers = view.ring().placement(partition).readers();
-        StoreId owner = readers.contains(view.self())
-                ? view.self()
-                : view.othersByReach(readers, context.ports.network()::roundTripMillis)
-                        .get(0);
-        leaves(context, owner, partition, then);
+        QuorumSums quorum = new QuorumSums(context.settings.writeQuorum(), readers.size());
+        Consumer<LinkReply> answered = reply -> quorum.add(reply).ifPresent(then);
+        for (StoreId owner : readers) {
+            if (view.isReachable(owner)) {
+                leaves(context, owner, partition, answered);
+            } else {
+                context.ports
+                        .timers()
+                        .after(0, () -> answered.accept(new LinkReply.Failed("the owner is unreachable")));
+            }
+        }
     }
 
     static void leaves(LinkContext context, StoreId owner, int partition, Consumer<LinkReply> then) {

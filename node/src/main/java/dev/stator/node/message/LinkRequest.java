@@ -1,15 +1,43 @@
 package dev.stator.node.message;
 
+import dev.stator.ring.Key;
 import java.util.List;
 
 /** A question to any node of a linked store (PROTOCOL §6). Partitions are those of the store that is asked. */
 public sealed interface LinkRequest {
+    /** The lowest protocol level that knows this request. */
+    default int level() {
+        return 0;
+    }
+
     /** "Do you take what I send?" Answered by {@link LinkReply.Welcome}. */
     record Hello() implements LinkRequest {}
 
     /** "Bring these states to their owners." Answered by {@link LinkReply.Outcomes}. Bytes may be left out. */
     record States(List<Reply.KeyRecord> records) implements LinkRequest {
         public static final int KEYS_MAX = 256;
+    }
+
+    /**
+     * "Keep this part of an encoded state in memory, until that state follows without its bytes." Answered by {@link
+     * LinkReply.Received}.
+     *
+     * @param digest of the state
+     * @param size of the whole encoded state
+     */
+    record Chunk(Key key, long digest, int size, int offset, byte[] bytes) implements LinkRequest {
+        public static final int LEVEL = 1;
+
+        public Chunk {
+            if (offset < 0 || bytes.length > size - offset) {
+                throw new IllegalArgumentException(bytes.length + " bytes at " + offset + " of " + size);
+            }
+        }
+
+        @Override
+        public int level() {
+            return LEVEL;
+        }
     }
 
     sealed interface OfPartition extends LinkRequest {

@@ -61,7 +61,7 @@ public sealed interface Request extends Message {
      * (PROTOCOL rule 5).
      *
      * @param isSynced whether the acknowledgement waits for an fsync in Buffered stores too, since the sender will
-     *     delete its own copy
+     *     delete its own copy. Such a sender also leaves it to the receiver to tell linked stores
      */
     record Write(RequestId id, Fence fence, Key key, int timeoutMillis, KeyState state, boolean isSynced)
             implements ToReplica {

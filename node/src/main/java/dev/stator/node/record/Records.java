@@ -52,6 +52,7 @@ public final class Records {
     private final Map<Key, List<RecordReader>> waiting = new HashMap<>();
     private final List<Span> dropping = new ArrayList<>(0); // the disk still has their records, which are gone already
     private long writes;
+    private long durableWrites;
     private long drops; // a record read for a taker before the last drop may be gone
     private @Nullable Key takenKey; // of the taker that ran last
     private @Nullable StoredRecord taken = StoredRecord.ABSENT; // null: it is damaged
@@ -385,6 +386,15 @@ public final class Records {
         storage.sync(progress);
     }
 
+    /** Runs {@code then} once all records written so far are durable: inside the call if they are. */
+    public void whenDurable(Runnable then) {
+        if (durableWrites == writes) {
+            then.run();
+        } else {
+            sync(Storage.Progress.whenDurable(then));
+        }
+    }
+
     private final class Written implements Storage.Progress {
         private final Key key;
         private final StoredRecord record;
@@ -418,6 +428,7 @@ public final class Records {
 
         @Override
         public void durable() {
+            durableWrites++;
             progress.durable();
         }
 

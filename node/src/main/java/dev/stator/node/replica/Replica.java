@@ -71,6 +71,7 @@ public final class Replica {
     private final ByteBudget copies;
     private final Entrance entrance;
     private final Deque<Held> held = new ArrayDeque<>();
+    private Consumer<Key> handoffReport = key -> {};
     private @Nullable ClusterView view;
 
     /** @param isBuffered whether writes count as durable before their fsync, as in Buffered stores */
@@ -91,6 +92,11 @@ public final class Replica {
         this.telemetry = ports.telemetry();
         this.copies = ports.copies();
         this.entrance = entrance;
+    }
+
+    /** {@code to} learns the key of each record that a node changes which does not own it, as by hinted handoff. */
+    public void reportHandoffs(Consumer<Key> to) {
+        handoffReport = to;
     }
 
     public void viewChanged(ClusterView newView) {
@@ -316,6 +322,9 @@ public final class Replica {
             } else if (merged.isWhole()) {
                 isSyncMissing = isBuffered && request instanceof Request.Write write && write.isSynced();
                 into.write(request.key(), record.withState(merged), isUsed, this);
+                if (request instanceof Request.Write write && write.isSynced()) {
+                    handoffReport.accept(request.key());
+                }
             } else if (isWhole || record.state().isWhole()) {
                 answer.accept(new Reply.NeedWhole(request.id()));
             } else {

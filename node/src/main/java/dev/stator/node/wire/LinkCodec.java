@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
@@ -20,14 +21,18 @@ final class LinkCodec {
     private static final int STATES = 17;
     private static final int LEAVES = 18;
     private static final int TOMBSTONES = 19;
+    private static final int CHUNK = 20;
     private static final int WELCOME = 32;
     private static final int OUTCOMES = 33;
     private static final int SUMS = 34;
     private static final int OBJECTIONS = 35;
     private static final int REFUSED = 36;
     private static final int FAILED = 37;
+    private static final int RECEIVED = 38;
 
     private static final int REASON_BYTES_MAX = 1024;
+    private static final int LINKS_MAX = 1024;
+    private static final int STATE_BYTES_MAX = WireSettings.DEFAULTS.frameBytesMax();
     private static final int KEYS_MAX = TreeRequest.CompareTombstones.KEYS_MAX;
 
     /** An outcome's code is its index: append only. */
@@ -42,6 +47,9 @@ final class LinkCodec {
             var unused = frame.apply(HELLO);
         } else if (request instanceof LinkRequest.States states) {
             PageCodec.writeRecords(states.records(), frame.apply(STATES));
+        } else if (request instanceof LinkRequest.Chunk chunk) {
+            ByteSink sink = frame.apply(CHUNK).sized(chunk.key().bytes()).int64(chunk.digest());
+            sink.varint(chunk.size()).varint(chunk.offset()).sized(chunk.bytes());
         } else if (request instanceof LinkRequest.Leaves leaves) {
             frame.apply(LEAVES).varint(leaves.partition());
         } else if (request instanceof LinkRequest.Tombstones question) {
@@ -54,7 +62,9 @@ final class LinkCodec {
 
     static void write(LinkReply reply, IntFunction<ByteSink> frame) {
         if (reply instanceof LinkReply.Welcome welcome) {
-            writeProfile(welcome.profile(), frame.apply(WELCOME));
+            writeDetails(welcome.details(), writeProfile(welcome.profile(), frame.apply(WELCOME)));
+        } else if (reply instanceof LinkReply.Received received) {
+            frame.apply(RECEIVED).varint(received.bytes());
         } else if (reply instanceof LinkReply.Outcomes all) {
             ByteSink sink = frame.apply(OUTCOMES).varint(all.outcomes().size());
             all.outcomes().forEach(outcome -> sink.int8(CODES.indexOf(outcome)));
@@ -75,6 +85,13 @@ final class LinkCodec {
         return switch (type) {
             case HELLO -> new LinkRequest.Hello();
             case STATES -> new LinkRequest.States(PageCodec.readRecords(source));
+            case CHUNK ->
+                new LinkRequest.Chunk(
+                        MessageCodec.readKey(source),
+                        source.int64(),
+                        source.count(STATE_BYTES_MAX),
+                        source.count(STATE_BYTES_MAX),
+                        source.sized(STATE_BYTES_MAX));
             case LEAVES -> new LinkRequest.Leaves(TreeCodec.readPartition(source));
             case TOMBSTONES ->
                 new LinkRequest.Tombstones(
@@ -88,7 +105,8 @@ final class LinkCodec {
 
     static LinkReply readReply(int type, ByteSource source) {
         return switch (type) {
-            case WELCOME -> new LinkReply.Welcome(readProfile(source));
+            case WELCOME -> new LinkReply.Welcome(readProfile(source), readDetails(source));
+            case RECEIVED -> new LinkReply.Received(source.count(STATE_BYTES_MAX));
             case OUTCOMES ->
                 new LinkReply.Outcomes(source.list(LinkRequest.States.KEYS_MAX, item -> item.oneOf(CODES)));
             case SUMS -> new LinkReply.Sums(TreeCodec.readLeaves(source));
@@ -97,6 +115,30 @@ final class LinkCodec {
             case FAILED -> new LinkReply.Failed(source.text(REASON_BYTES_MAX));
             default -> throw new MalformedBytesException("no reply of a link has type " + type);
         };
+    }
+
+    private static void writeDetails(LinkDetails details, ByteSink sink) {
+        if (details.isKnown()) {
+            sink.varint(details.level()).varint(details.maxValueBytes()).varint(details.maxSiblings());
+            sink.list(
+                    details.links(),
+                    link -> sink.text(link.name()).text(link.clusterId()).flag(link.isUp()));
+        }
+    }
+
+    /** Each level ignores what higher levels append to a welcome. */
+    private static LinkDetails readDetails(ByteSource source) {
+        if (source.remaining() == 0) {
+            return LinkDetails.UNKNOWN;
+        }
+        return new LinkDetails(
+                source.count(Integer.MAX_VALUE),
+                source.count(Integer.MAX_VALUE),
+                source.count(Integer.MAX_VALUE),
+                source.list(
+                        LINKS_MAX,
+                        item -> new LinkDetails.Named(
+                                item.text(REASON_BYTES_MAX), item.text(REASON_BYTES_MAX), item.flag())));
     }
 
     static ByteSink writeProfile(LinkProfile profile, ByteSink sink) {

@@ -37,6 +37,7 @@ final class OutboundLink extends LinkFrames {
     private boolean isSecured;
     private boolean isEnded;
     private long numbers;
+    private int level; // of the node at the other end, since the nodes of a store are upgraded one by one
 
     /** @param sent gets the length of each frame */
     OutboundLink(LinkTarget target, InetSocketAddress address, LongConsumer sent) {
@@ -55,6 +56,11 @@ final class OutboundLink extends LinkFrames {
 
     /** @param stampMillis when the shard made the request */
     void ask(LinkProfile own, LinkRequest request, long stampMillis, Consumer<LinkReply> then) {
+        if (request.level() > level) {
+            then.accept(new LinkReply.Failed(
+                    address + " has not shown that it knows level " + request.level() + " of the link protocol"));
+            return;
+        }
         long number = ++numbers;
         open.put(number, then);
         Consumer<Channel> send = to -> {
@@ -94,6 +100,9 @@ final class OutboundLink extends LinkFrames {
     void frameRead(ChannelHandlerContext ctx, ByteSource body) {
         long number = body.varint();
         LinkReply reply = LinkCodec.readReply(reader.type(), body);
+        if (reply instanceof LinkReply.Welcome welcome) {
+            level = welcome.details().level();
+        }
         Consumer<LinkReply> then = open.remove(number);
         if (then != null) {
             then.accept(reply);

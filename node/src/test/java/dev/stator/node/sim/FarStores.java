@@ -144,13 +144,15 @@ public final class FarStores {
         }
         Optional<CausalContext> context = Optional.ofNullable(chance.happens(0.4) ? contexts.get(key) : null);
         String id = "id" + ++writes;
+        int size = writes % 50 == 0 ? 100_000 : 10; // the large ones travel in chunks
         ClientWrite write = chance.happens(0.1) || number % 2 == 0 && secondsLeft < 20
                 ? ClientWrite.delete(key, id, context, Condition.NONE)
-                : ClientWrite.put(key, "text/plain", UserWrite.content(writes, 10), id, context, Condition.NONE);
+                : ClientWrite.put(key, "text/plain", UserWrite.content(writes, size), id, context, Condition.NONE);
         node.kernel().write(write, 5_000, outcome -> {
             if (outcome instanceof WriteOutcome.Written written) {
                 contexts.put(key, written.context());
                 promises.acknowledged(store, key, written);
+                regions.inStep.acknowledged(store, key, written);
             }
         });
     }

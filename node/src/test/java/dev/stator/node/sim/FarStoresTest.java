@@ -7,35 +7,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
-import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.ring.Key;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Linked stores in virtual time. {@code -Dlinks.seeds=N} runs more seeds, from {@code -Dlinks.from=N} on. */
-class FarStoresTest {
-    private static final int[] QUORUM = {3, 2, 2};
-    private static final Key CART = Key.of("cart");
-
-    private final Regions regions = new Regions(new Chance(1));
-
+class FarStoresTest extends LinkStories {
     @Test
     void linkedStoresKeepTheirPromisesUnderAllFaults() {
         long from = Long.getLong("links.from", 1);
         Map<Long, String> violations = new TreeMap<>();
         long purged = 0;
         long checked = 0;
+        long inStep = 0;
 
         for (long seed = from; seed < from + Long.getLong("links.seeds", 8); seed++) {
             FarStores stores = new FarStores(seed);
@@ -44,11 +36,13 @@ class FarStoresTest {
             }
             purged += stores.count("PURGED");
             checked += stores.count("checked a write");
+            inStep += stores.count("in step under faults");
         }
 
         assertThat(violations).isEmpty();
         assertThat(purged).isPositive();
         assertThat(checked).isPositive();
+        assertThat(inStep).isPositive();
     }
 
     @Test
@@ -132,7 +126,7 @@ class FarStoresTest {
         write(eu, ClientWrite.delete(CART, "gone", Optional.empty(), Condition.NONE));
         regions.run(100);
 
-        assertRefused(eu, "has paused the link");
+        assertSeen(eu, LinkSeen.State.PAUSED, "the other store has paused the link");
         assertThat(values(us, CART)).containsExactly("milk");
         assertThat(LinkPromises.state(eu, CART).isAbsent()).isFalse();
         regions.pause(us, eu, false);
@@ -186,45 +180,7 @@ class FarStoresTest {
         assertThat(values(eu, CART)).isEmpty();
     }
 
-    private Cluster store(String name, int partitions) {
-        Cluster store = regions.add(name, 3, QUORUM, partitions, SIBLINGS);
-        regions.run(5);
-        return store;
-    }
-
-    private static void put(Cluster store, Key key, String value) {
-        write(
-                store,
-                ClientWrite.put(
-                        key,
-                        "text/plain",
-                        value.getBytes(StandardCharsets.UTF_8),
-                        value,
-                        Optional.empty(),
-                        Condition.NONE));
-    }
-
-    private static void write(Cluster store, ClientWrite write) {
-        List<WriteOutcome> outcomes = new ArrayList<>();
-        store.nodes().get(0).kernel().write(write, 5_000, outcomes::add);
-        while (outcomes.isEmpty()) {
-            store.run(Scheduler.MILLIS);
-        }
-        assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
-    }
-
-    private static List<String> values(Cluster store, Key key) {
-        return LinkPromises.state(store, key).values().stream()
-                .map(version -> new String(version.sibling().bytes(), StandardCharsets.UTF_8))
-                .toList();
-    }
-
-    private static Set<LinkSeen.State> states(Cluster store) {
-        return Regions.seenBy(store).stream().map(LinkSeen::state).collect(Collectors.toSet());
-    }
-
     private static void assertRefused(Cluster store, String reason) {
-        assertThat(states(store)).containsExactly(LinkSeen.State.REFUSED);
-        assertThat(Regions.seenBy(store)).allMatch(link -> link.message().contains(reason));
+        assertSeen(store, LinkSeen.State.REFUSED, reason);
     }
 }

@@ -14,6 +14,7 @@ import dev.stator.node.view.LinkSeen;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ import java.util.Map;
  * replaced value comes back, and an owner notes a tombstone only when all owners everywhere have held it.
  */
 final class LinkPromises {
+    private static final Comparator<Dot> STAMP_ORDER =
+            Comparator.comparingLong(Dot::counter).thenComparing(dot -> dot);
+
     private record Named(Key key, Dot dot) {}
 
     private record Acknowledged(Cluster store, Key key, WriteOutcome.Written written) {}
@@ -87,9 +91,9 @@ final class LinkPromises {
         }
     }
 
-    private static boolean replaces(KeyState state, Dot dot) {
+    static boolean replaces(KeyState state, Dot dot) {
         return dot.actor().equals(Actor.ofRegisters(dot.actor().incarnation()))
-                ? state.live().stream().anyMatch(version -> version.dot().counter() > dot.counter())
+                ? state.live().stream().anyMatch(version -> STAMP_ORDER.compare(version.dot(), dot) > 0)
                 : state.known().contains(dot) && state.version(dot).isEmpty();
     }
 

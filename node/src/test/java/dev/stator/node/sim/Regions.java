@@ -30,6 +30,9 @@ final class Regions {
         long cloggedUntil;
         boolean isPaused;
         long valueBytes;
+        long bytesPerSecond = Long.MAX_VALUE;
+        boolean isNamed = true;
+        private long busyUntil;
         private LinkedStore known;
 
         Way(String to) {
@@ -39,6 +42,7 @@ final class Regions {
 
     final Scheduler scheduler = new Scheduler();
     final List<Cluster> stores = new ArrayList<>();
+    final InStepPromise inStep = new InStepPromise(this);
     private final Trace trace = new Trace(scheduler, false, line -> {});
     private final Chance chance;
     private final Map<List<String>, Way> ways = new HashMap<>();
@@ -80,6 +84,7 @@ final class Regions {
                 tell(store, node);
             }
         });
+        inStep.watch(store);
         stores.add(store);
         store.start();
         tellAll();
@@ -90,6 +95,14 @@ final class Regions {
     void lose(Cluster store) {
         store.nodes().forEach(SimNode::switchOff);
         stores.remove(store);
+        inStep.lost(store);
+        tellAll();
+    }
+
+    /** The two stores no longer name each other. */
+    void unlink(Cluster one, Cluster other) {
+        way(one, other).isNamed = false;
+        way(other, one).isNamed = false;
         tellAll();
     }
 
@@ -132,7 +145,7 @@ final class Regions {
         List<LinkedStore> others = new ArrayList<>();
         for (Cluster other : stores) {
             Way way = way(store, other);
-            if (other != store) {
+            if (other != store && way.isNamed) {
                 others.add(
                         new LinkedStore(id(other), id(other), way.isPaused, way.known.sweep(), way.known.isRestored()));
             }
@@ -140,12 +153,26 @@ final class Regions {
         node.kernel().links().storesChanged(others, new Connections(store));
     }
 
-    private void carry(Way way, Runnable arrival) {
+    private void carry(Way way, long valueBytes, Runnable arrival) {
+        way.valueBytes += valueBytes;
+        way.busyUntil = Math.max(way.busyUntil, scheduler.now()) + valueBytes * SECONDS / way.bytesPerSecond;
         boolean isClogged = scheduler.now() < way.cloggedUntil;
-        long nanos = ONE_WAY_NANOS + (isClogged ? chance.logarithmic(10 * MILLIS, 12 * SECONDS) : 0);
+        long nanos = way.busyUntil
+                - scheduler.now()
+                + ONE_WAY_NANOS
+                + (isClogged ? chance.logarithmic(10 * MILLIS, 12 * SECONDS) : 0);
         if (scheduler.now() >= way.cutUntil && nanos <= Message.AGE_MILLIS_MAX_ON_ARRIVAL * MILLIS) {
             scheduler.after(nanos, arrival);
         }
+    }
+
+    private static long valueBytes(LinkRequest request) {
+        if (request instanceof LinkRequest.States states) {
+            return states.records().stream()
+                    .mapToLong(one -> one.state().valueBytes())
+                    .sum();
+        }
+        return request instanceof LinkRequest.Chunk chunk ? chunk.bytes().length : 0;
     }
 
     /** Those of one node, each to one node of another store. */
@@ -161,13 +188,8 @@ final class Regions {
         public void ask(String clusterId, LinkProfile own, LinkRequest request, Consumer<LinkReply> then) {
             stores.stream().filter(to -> id(to).equals(clusterId)).forEach(to -> {
                 SimNode peer = peers.computeIfAbsent(clusterId, any -> chance.oneOf(to.nodes()));
-                if (request instanceof LinkRequest.States states) {
-                    states.records()
-                            .forEach(one ->
-                                    way(from, to).valueBytes += one.state().valueBytes());
-                }
-                Consumer<LinkReply> back = reply -> carry(way(to, from), () -> then.accept(reply));
-                carry(way(from, to), () -> {
+                Consumer<LinkReply> back = reply -> carry(way(to, from), 0, () -> then.accept(reply));
+                carry(way(from, to), valueBytes(request), () -> {
                     if (!peer.isUp()) {
                         back.accept(new LinkReply.Failed("connection refused"));
                     } else if (!peer.isPaused()) {

@@ -10,6 +10,7 @@ import dev.stator.node.message.Gossip;
 import dev.stator.node.message.Groups;
 import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.Life;
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
@@ -178,7 +179,15 @@ final class FrameSamples {
         add(new LinkRequest.States(RECORDS));
         add(new LinkRequest.Leaves(400));
         addEach(PurgeStep.values(), step -> new LinkRequest.Tombstones(400, -401, step, SUMS));
-        add(new LinkReply.Welcome(new LinkProfile(512, false, 400, true, false, 1_800_000_000_002L)));
+        add(new LinkReply.Welcome(
+                new LinkProfile(512, false, 400, true, false, 1_800_000_000_002L), LinkDetails.UNKNOWN));
+        add(
+                "LEVEL_1",
+                new LinkReply.Welcome(
+                        PROFILE, new LinkDetails(1, 4096, 200, List.of(new LinkDetails.Named("us", "two", true)))));
+        add(new LinkRequest.Chunk(KEY, -402, 403, 200, new byte[] {1, 2, 3}));
+        add(new LinkReply.Received(203));
+        add("PAUSED", LinkReply.Refused.PAUSED);
         addEach(LinkReply.Outcome.values(), outcome -> new LinkReply.Outcomes(List.of(outcome)));
         add(new LinkReply.Sums(Map.of(41, SUM)));
         add(new LinkReply.Objections(List.of(KEY, OTHER_KEY)));

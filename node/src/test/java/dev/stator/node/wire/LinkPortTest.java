@@ -3,6 +3,7 @@ package dev.stator.node.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.kernel.LinkInbox;
+import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connections between linked stores, on real sockets. */
 class LinkPortTest {
     private static final LinkProfile PROFILE = new LinkProfile(16, true, 7, true, false, 1_234);
+    private static final LinkDetails DETAILS =
+            new LinkDetails(LinkDetails.LEVEL, 1 << 20, 100, List.of(new LinkDetails.Named("eu", "one", true)));
     private static final Key KEY = Key.of("cart");
 
     @TempDir
@@ -52,7 +55,7 @@ class LinkPortTest {
         final TlsContexts tls;
         final LinkPort port;
         final LinkTarget target;
-        volatile LinkReply reply = new LinkReply.Welcome(PROFILE);
+        volatile LinkReply reply = new LinkReply.Welcome(PROFILE, DETAILS);
 
         End(String clusterId) throws Exception {
             this(clusterId, clusterId);
@@ -94,7 +97,9 @@ class LinkPortTest {
                 CompletableFuture<LinkReply> next = new CompletableFuture<>();
                 port.ask(clusterId, PROFILE, request, next::complete);
                 answer = next.completeOnTimeout(answer, 10, TimeUnit.SECONDS).get();
-                port.reconnect(clusterId);
+                if (answer instanceof LinkReply.Failed || answer instanceof LinkReply.Refused) {
+                    port.reconnect(clusterId);
+                }
             }
             return answer;
         }
@@ -113,7 +118,7 @@ class LinkPortTest {
         us.names(new End("ap").target, eu.target);
         LeafSum sum = new LeafSum(1, -2);
         Map<LinkRequest, LinkReply> all = Map.of(
-                new LinkRequest.Hello(), new LinkReply.Welcome(PROFILE),
+                new LinkRequest.Hello(), new LinkReply.Welcome(PROFILE, DETAILS),
                 new LinkRequest.States(List.of(new Reply.KeyRecord(KEY, new RandomMessages(1).state()))),
                         new LinkReply.Outcomes(List.of(LinkReply.Outcome.values())),
                 new LinkRequest.Leaves(3), new LinkReply.Sums(Map.of(127, sum)),
@@ -129,6 +134,28 @@ class LinkPortTest {
             assertThat(us.served).contains(List.of("eu", PROFILE, pair.getKey()));
         }
         assertThat(eu.port.sentBytes("us")).isPositive();
+    }
+
+    @Test
+    void requestGoesOnlyToANodeWhoseWelcomeHasItsLevel() throws Exception {
+        End eu = new End("eu");
+        End us = new End("us");
+        eu.names(us.target);
+        us.names(eu.target);
+        LinkRequest chunk = new LinkRequest.Chunk(KEY, 7, 10, 2, new byte[] {1, 2, 3});
+
+        us.reply = new LinkReply.Welcome(PROFILE, LinkDetails.UNKNOWN);
+        assertThat(eu.ask("us", new LinkRequest.Hello())).isEqualTo(us.reply);
+        assertThat(eu.ask("us", chunk).toString()).contains("level 1 of the link protocol");
+        assertThat(us.served).allMatch(served -> served.get(2) instanceof LinkRequest.Hello);
+
+        us.reply = new LinkReply.Welcome(PROFILE, DETAILS);
+        assertThat(eu.ask("us", new LinkRequest.Hello())).isEqualTo(us.reply);
+        us.reply = new LinkReply.Received(5);
+        assertThat(eu.ask("us", chunk)).isEqualTo(us.reply);
+        assertThat(us.served.get(us.served.size() - 1).get(2))
+                .usingRecursiveComparison()
+                .isEqualTo(chunk);
     }
 
     @Test

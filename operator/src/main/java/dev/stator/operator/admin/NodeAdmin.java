@@ -139,7 +139,8 @@ public final class NodeAdmin {
                 said.path("lagSeconds").asLong(),
                 said.path("message").asText(""),
                 said.path("sweep").asLong(),
-                said.path("restored").asBoolean());
+                said.path("restored").asBoolean(),
+                said.path("reliesOn").valueStream().map(JsonNode::asText).toList());
     }
 
     private static Optional<Set<Integer>> partitions(JsonNode said) {

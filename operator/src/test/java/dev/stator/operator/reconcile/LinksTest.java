@@ -349,7 +349,7 @@ class LinksTest {
     }
 
     private static List<LinkReport> report(State state, long sweep, boolean isRestored) {
-        return List.of(new LinkReport("us", "one", state, 3, "", sweep, isRestored));
+        return List.of(new LinkReport("us", "one", state, 3, "", sweep, isRestored, List.of()));
     }
 
     /** Returns these fields of each store in the nodes' file. */

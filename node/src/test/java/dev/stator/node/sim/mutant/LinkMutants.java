@@ -11,7 +11,7 @@ final class LinkMutants {
     static final List<Mutant> ALL = List.of(
             breaking(HELD, "linked store purges alone")
                     .foundBy(2)
-                    .in("link/Links", "new ArrayList<>(links.values());", "new ArrayList<>();"),
+                    .in("link/Links", "new ArrayList<>(context.links.values());", "new ArrayList<>();"),
             breaking(HELD, "linked owner that lacks the key counts")
                     .foundBy(1)
                     .in(

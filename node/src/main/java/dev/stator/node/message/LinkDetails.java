@@ -1,0 +1,29 @@
+package dev.stator.node.message;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a node adds to its {@link LinkProfile} when it welcomes a linked store (PROTOCOL rule 31).
+ *
+ * @param level of the link protocol; the node serves the requests of all levels up to this one
+ * @param links the stores that the node is linked with
+ */
+public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links) {
+    /** Level 1 has these details, takes chunks, and answers with sums that W owners hold. */
+    public static final int LEVEL = 1;
+
+    /** Stands for the details of a node of level 0, which tells none. */
+    public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of());
+
+    /** @param isUp whether that store takes the node's keys now */
+    public record Named(String name, String clusterId, boolean isUp) {}
+
+    public boolean isKnown() {
+        return level > 0;
+    }
+
+    public Optional<Named> linkTo(String clusterId) {
+        return links.stream().filter(link -> link.clusterId.equals(clusterId)).findFirst();
+    }
+}
