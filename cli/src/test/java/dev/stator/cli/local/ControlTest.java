@@ -104,21 +104,28 @@ class ControlTest {
     @Test
     void closeWaitsForTheCommandThatCausedIt() throws Exception {
         CountDownLatch down = new CountDownLatch(1);
+        CountDownLatch mayAnswer = new CountDownLatch(1);
         Control control = Control.open(directory, request -> {
             down.countDown();
-            while (Files.exists(directory.supervisorFile())) {
-                Thread.onSpinWait();
-            }
-            asked.add(request);
+            mayAnswer.await();
             return "stopped";
         });
         FutureTask<Optional<String>> answer = new FutureTask<>(() -> Control.ask(directory, STOP));
         new Thread(answer).start();
-
         down.await();
-        control.close();
+        FutureTask<Boolean> hasWaited = new FutureTask<>(() -> {
+            control.close();
+            return mayAnswer.getCount() == 0;
+        });
+        Thread closer = new Thread(hasWaited);
 
-        assertThat(asked).containsExactly(STOP);
+        closer.start();
+        while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        mayAnswer.countDown();
+
+        assertThat(hasWaited.get()).isTrue();
         assertThat(answer.get()).contains("stopped");
     }
 }
