@@ -73,6 +73,14 @@ public final class Manifest {
 
     /** Reads the only KeyValueStore in {@code yaml}. */
     public static Result load(String yaml) {
+        Result result = read(yaml);
+        Optional<String> cause = result instanceof Refused
+                ? InvisibleCharacters.cause(yaml, text -> read(text) instanceof Refused no ? no.problems() : List.of())
+                : Optional.empty();
+        return cause.isPresent() ? Refused.because(cause.get()) : result;
+    }
+
+    private static Result read(String yaml) {
         List<JsonNode> stores = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         try {

@@ -194,6 +194,18 @@ class ManifestTest {
         assertThat(loaded).as("-Dmanifest.seed=%d", seed).isBetween(1, 1_999);
     }
 
+    @Test
+    void anInvisibleCharacterIsNamedWhereItIsTheCause() {
+        String yaml = "# harmless\u00a0here\n" + Manifest.exampleYaml();
+
+        assertThat(loaded(yaml).getMetadata().getName()).isEqualTo("cart");
+        assertThat(refused(yaml.replace("apiVersion: ", "apiVersion:\u00a0")).message())
+                .startsWith("line 2 has the character U+00A0 (no-break space)");
+        assertThat(refused(yaml.replace("  ", "\u00a0 ")).message()).startsWith("line 5 has the character U+00A0");
+        assertThat(refused(yaml.replace("factor", "\u200bfactor")).message()).contains("U+200B", "delete each");
+        assertThat(refused(yaml.replace("factor", "faktor")).message()).contains("unknown field");
+    }
+
     /** Replaces a random value in the tree. */
     private static void change(JsonNode tree, Random random) {
         List<JsonNode> places = new ArrayList<>();
