@@ -126,8 +126,20 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
     }
 
     private static String stateOf(JsonNode status) {
-        return status.has("inDoubt")
-                ? "in doubt"
-                : status.path("ready").asBoolean() ? FullReplication.READY : "not ready";
+        if (status.has("inDoubt")) {
+            return "in doubt";
+        } else if (!status.path("ready").asBoolean()) {
+            return "not ready";
+        }
+        return status.path("unfilled").asInt() > 0 || replacesADisk(status) ? "filling" : FullReplication.READY;
+    }
+
+    /** Returns whether an earlier disk of the node still owns partitions. They move in several rounds. */
+    private static boolean replacesADisk(JsonNode status) {
+        return status.path("members")
+                .valueStream()
+                .filter(member -> member.path("name").equals(status.path("name")))
+                .filter(member -> !member.path("storeId").equals(status.path("storeId")))
+                .anyMatch(member -> member.path("actualShare").asDouble() > 0);
     }
 }

@@ -186,6 +186,18 @@ class StatusAndRingTest {
                 .says("the node has no ring yet");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\"unfilled\":3", "\"name\":\"cart-std-0\",\"storeId\":\"cd\",\"members\":[" + MEMBER + "]"})
+    void aNodeThatStillGetsItsPartitionsIsFilling(String fields) throws Exception {
+        store.saysOfItself("{\"ready\":true,\"epoch\":7,\"hints\":{},\"treePairsDue\":0," + fields + "}");
+
+        JsonNode status = json(Called.with("status", "--json", "--data", data.toString()));
+
+        assertThat(status.at("/nodes/0/state").asText()).isEqualTo("filling");
+        assertThat(status.get("fullyReplicated").asBoolean()).isFalse();
+    }
+
     private static JsonNode json(Called called) throws Exception {
         assertThat(called.exit()).as(called.err()).isZero();
         assertThat(called.out().strip()).as("one line").doesNotContain("\n");
