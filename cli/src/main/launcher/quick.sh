@@ -35,6 +35,7 @@ quick() {
   esac
   key=${given[0]}
   case /$key/ in *//* | */./* | */../*) return 0 ;; esac # proxies rewrite such paths
+  case $key in base64:* | *\\u*) return 0 ;; esac # may be the name that 'stator keys' prints for another key
   [ -n "$key" ] && [ ${#key} -le 1024 ] && quick_nodes && command -v curl >/dev/null && body=$(mktemp 2>/dev/null) || return 0
   trap 'rm -f "$body"' EXIT
   quick_path

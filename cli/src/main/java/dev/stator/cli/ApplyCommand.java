@@ -43,10 +43,17 @@ final class ApplyCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        String manifest = TextFile.read(file, terminal().in());
+        String manifest = ManifestOption.read(file, terminal());
         String store = ManifestOption.ofRunning(manifest).getMetadata().getName();
         ClusterDirectory directory = data.directoryOf(store);
         terminal().out().println("plan: " + LocalCommands.apply(directory, manifest));
+        try (WarningOnSignal warning = new WarningOnSignal(terminal())) {
+            warning.set("the change goes on; the same command shows its progress again");
+            return follow(store, directory);
+        }
+    }
+
+    private int follow(String store, ClusterDirectory directory) throws Failure, InterruptedException {
         Optional<String> applied = LocalCommands.recorded(directory);
         ChangeProgress progress = new ChangeProgress(terminal());
         while (true) {

@@ -23,7 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code stator bench}. */
 @Command(
@@ -42,6 +44,9 @@ import picocli.CommandLine.Option;
         })
 final class BenchCommand extends Subcommand {
     private static final int OVERLOAD_SECONDS = 60;
+
+    @Spec
+    private CommandSpec own = CommandSpec.create();
 
     @Option(names = "--workload", paramLabel = "A..F", description = "The mix (default: A).")
     private String workload = "A";
@@ -110,6 +115,11 @@ final class BenchCommand extends Subcommand {
     }
 
     private int overloaded(int factor) throws Exception {
+        for (String option : List.of("--workload", "--read-percent", "--warmup")) {
+            if (own.commandLine().getParseResult().hasMatchedOption(option)) {
+                terminal().warn(option + " is ignored with --overload");
+            }
+        }
         Overload.Plan plan;
         try {
             plan = new Overload.Plan(threads, factor, seconds, OVERLOAD_SECONDS, records, valueBytes, seed);

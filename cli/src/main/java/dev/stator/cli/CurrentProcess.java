@@ -15,6 +15,11 @@ final class CurrentProcess {
         return System.getProperty("stator.command", "stator");
     }
 
+    /** Returns a message whose hints name the command as the user calls it. */
+    static String withCommand(String message) {
+        return message.replace("'stator ", "'" + command() + " ");
+    }
+
     static Path java() {
         return Path.of(System.getProperty("java.home"), "bin", "java");
     }

@@ -15,6 +15,10 @@ final class DataOption {
                     "The local cluster's directory (default: in .stator, by the store's name or the only one there).")
     private @Nullable Path data;
 
+    boolean isGiven() {
+        return data != null;
+    }
+
     ClusterDirectory directory() throws Failure {
         return data == null ? ClusterDirectory.find(Path.of("")) : new ClusterDirectory(data);
     }

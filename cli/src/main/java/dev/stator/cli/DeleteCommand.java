@@ -11,7 +11,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,12 +73,10 @@ final class DeleteCommand extends Subcommand {
         if (keys.size() > 1 && options.isOfOneKey()) {
             throw new Misuse("--context is for one KEY");
         }
-        List<Key> wanted = new ArrayList<>();
-        for (String key : keys) {
-            wanted.add(Keys.of(key));
-        }
+        List<KeyArgument> wanted = KeyArgument.all(keys);
         try (StatorClient client = store.client()) {
-            for (Key key : wanted) {
+            for (KeyArgument argument : wanted) {
+                Key key = argument.resolve(client, terminal());
                 options.report(
                         client.blocking().delete(key, how), keys.size() > 1 ? Optional.of(key) : Optional.empty());
             }

@@ -22,9 +22,15 @@ final class Detached {
     static final String SERVING = "@serving";
 
     private static final String FAILED = "stator: ";
+    private static final String SETSID = "/usr/bin/setsid";
     private static final long POLL_MILLIS = 20;
 
     private Detached() {}
+
+    /** Returns whether Ctrl-C and a closed terminal do not reach a supervisor. */
+    static boolean hasOwnSession() {
+        return Files.isExecutable(Path.of(SETSID));
+    }
 
     /** @param launched gets the supervisor's process before the cluster serves */
     static void start(ClusterDirectory directory, String yaml, PrintStream out, Consumer<Process> launched)
@@ -70,8 +76,8 @@ final class Detached {
     private static List<String> command(
             StartOptions options, StartOptions.Copied program, ClusterDirectory directory, Path manifest) {
         List<String> command = new ArrayList<>();
-        if (Files.isExecutable(Path.of("/usr/bin/setsid"))) { // so that Ctrl-C and a closed terminal don't reach it
-            command.add("/usr/bin/setsid");
+        if (hasOwnSession()) {
+            command.add(SETSID);
         }
         command.addAll(List.of(
                 CurrentProcess.java().toString(),

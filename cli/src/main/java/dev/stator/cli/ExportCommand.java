@@ -3,11 +3,11 @@ package dev.stator.cli;
 import dev.stator.cli.data.DraftFile;
 import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
-import dev.stator.cli.data.Shown;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +27,9 @@ import picocli.CommandLine.Option;
             "  stator export --prefix user/ | jq -r .key"
         })
 final class ExportCommand extends Subcommand {
+    private static final Pattern OTHER_FORMAT =
+            Pattern.compile("(?i)\\.(csv|tsv|xlsx?|ya?ml|tar|tgz|zip|gzip|zstd|xz|bz2|lz4|7z)(\\.gz|\\.zst)?$");
+
     @Option(names = "--prefix", paramLabel = "P", description = "Only keys that begin with this.")
     private String prefix = "";
 
@@ -45,8 +48,8 @@ final class ExportCommand extends Subcommand {
         Keys.requireReadable("--prefix", prefix);
         try (StatorClient client = store.client()) {
             KeyPages pages = new KeyPages(client, prefix, true);
-            if (file == null || file.toString().equals("-")) {
-                KeysCommand.print(pages, Shown::json, terminal());
+            if (file == null || file.toString().matches("-|/dev/stdout")) {
+                KeysCommand.print(pages, KeyPages.Format.EXPORT, terminal());
             } else {
                 long count = write(pages, file);
                 terminal().endProgress();
@@ -57,8 +60,12 @@ final class ExportCommand extends Subcommand {
     }
 
     private long write(KeyPages pages, Path name) throws Failure, ListingFailed, InterruptedException {
+        if (OTHER_FORMAT.matcher(name.toString()).find()) {
+            terminal().warn("the name " + name + " is of another format: an export is JSON Lines, plain, .gz or .zst");
+        }
         try (DraftFile draft = new DraftFile(name)) {
-            long count = pages.copy(Shown::json, draft.out(), terminal().progress());
+            long count =
+                    pages.copy(KeyPages.Format.EXPORT, draft.out(), terminal().progress());
             draft.publish();
             return count;
         } catch (IOException e) {

@@ -15,7 +15,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,7 +56,7 @@ final class GetCommand extends Subcommand {
                     "Print the context instead of the value: a put with it replaces just the versions that were read.")
     private boolean showsContext;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write the value to this file.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Write the value to this file, - for standard output.")
     private @Nullable Path out;
 
     @Mixin
@@ -66,17 +65,18 @@ final class GetCommand extends Subcommand {
     /** Returns the highest of the keys' exit codes. */
     @Override
     public Integer call() throws Exception {
+        if (Path.of("-").equals(out) && !showsContext) {
+            out = null;
+        }
         if (isOfSeveral() && (showsContext || out != null)) {
             throw new Misuse("--context and --out are for one KEY");
         }
-        List<Key> wanted = new ArrayList<>();
-        for (String key : keys) {
-            wanted.add(Keys.of(key));
-        }
+        List<KeyArgument> wanted = KeyArgument.all(keys);
         try (StatorClient client = store.client()) {
             int exit = 0;
-            for (int i = 0; i < wanted.size(); i++) {
-                exit = Math.max(exit, print(keys.get(i), client.blocking().get(wanted.get(i))));
+            for (KeyArgument argument : wanted) {
+                Key key = argument.resolve(client, terminal());
+                exit = Math.max(exit, print(argument.word(), client.blocking().get(key)));
             }
             return exit;
         }

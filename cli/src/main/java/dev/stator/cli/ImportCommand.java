@@ -3,13 +3,16 @@ package dev.stator.cli;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.ImportFile;
+import dev.stator.cli.data.Warnings;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +30,19 @@ import picocli.CommandLine.Parameters;
         description = "Writes the keys of a file to the store.",
         footer = {
             "",
-            "FILE is what 'stator export' writes, JSON Lines of {\"key\":\"a\",\"value\":\"text\"},",
-            "a table with the header key,value (as CSV, with , ; or tab), or lines of",
-            "key<TAB>value; also as .gz or .zst. A value in a table is text and is kept in",
-            "UTF-8. A line that cannot be read is reported, and the others are written.",
+            "FILE is one of these, also as .gz or .zst:",
+            "  what 'stator export' writes",
+            "  JSON Lines or a JSON array of {\"key\":\"a\",\"value\":\"text\"}",
+            "  the JSON of etcd, Consul or Workers KV",
+            "  a table with the header key,value (as CSV, with , ; or tab)",
+            "  lines of key<TAB>value",
+            "Text is kept in UTF-8. A key that cannot be read is reported, and the others",
+            "are written. Ignored fields, an incomplete export and an empty file cause",
+            "warnings. docs/IMPORT.md has all fields, and a recipe for DynamoDB.",
             "",
-            "A value in the store that is newer than the one in the file stays; values of a",
-            "table are as old as their file. A key that was deleted comes back. So an import",
-            "that was interrupted is simply started again.",
+            "A value in the store that is newer than the one in the file stays; a value",
+            "without a time is as old as its file. A key that was deleted comes back. So an",
+            "import that was interrupted is simply started again.",
             "",
             "Examples:",
             "  stator import cart.jsonl.zst",
@@ -46,6 +54,9 @@ final class ImportCommand extends Subcommand {
 
     @Option(names = "--replace", description = "Replace newer values, too.")
     private boolean replaces;
+
+    @Option(names = "--strict", description = "Exit with 1 after a warning about the file. Its keys are still written.")
+    private boolean isStrict;
 
     @Option(
             names = "--encoding",
@@ -65,31 +76,40 @@ final class ImportCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        try (ImportFile source = open();
+        Warnings warnings = new Warnings(terminal()::warn);
+        try (ImportFile source = open(warnings);
                 StatorClient client = StoreOption.open(store.config())) {
             client.ringKnown().get();
             Import work = new Import(client, replaces, terminal().progress());
             try {
                 work.run(source);
             } catch (IOException e) {
-                print(work.end());
+                BatchReport part = work.end();
+                print(part);
+                part.mistakes().forEach(terminal().err()::println);
                 throw unreadable(e);
             }
             BatchReport report = work.end();
             print(report);
             requireWhole(report);
+            if (isStrict && !warnings.isEmpty()) {
+                throw new Failure(name() + " has caused warnings, and --strict is set");
+            }
             return 0;
         }
     }
 
-    private ImportFile open() throws Failure {
+    private ImportFile open(Warnings warnings) throws Failure {
         try {
-            return isInput()
-                    ? ImportFile.open(terminal().in(), format(Instant.now()), 0)
-                    : ImportFile.open(
-                            Files.newInputStream(file),
-                            format(Files.getLastModifiedTime(file).toInstant()),
-                            Files.size(file));
+            if (isInput()) {
+                return ImportFile.open(terminal().in(), format(Instant.now()), 0, warnings);
+            }
+            BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
+            if (about.isOther()) { // a pipe has no age, and the stream of Files would seek in it
+                return ImportFile.open(new FileInputStream(file.toFile()), format(Instant.now()), 0, warnings);
+            }
+            Instant written = about.lastModifiedTime().toInstant();
+            return ImportFile.open(Files.newInputStream(file), format(written), about.size(), warnings);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -119,9 +139,6 @@ final class ImportCommand extends Subcommand {
         add(parts, report.expired(), "expired");
         terminal().endProgress();
         terminal().out().println(String.join(", ", parts));
-        if (report.failed() > 1) {
-            report.mistakes().forEach(terminal().err()::println);
-        }
     }
 
     private static void add(List<String> parts, long count, String what) {
@@ -131,6 +148,9 @@ final class ImportCommand extends Subcommand {
     }
 
     private void requireWhole(BatchReport report) throws Failure {
+        if (report.failed() > 1 || report.stop().isPresent()) {
+            report.mistakes().forEach(terminal().err()::println);
+        }
         if (report.stop().isPresent()) {
             throw new Failure("stopped at " + report.stop().get() + "; start the import again to go on");
         }

@@ -1,10 +1,7 @@
 package dev.stator.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
-import dev.stator.cli.data.Shown;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
@@ -19,15 +16,14 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Control characters in a key are shown as \\u000a, and a key that is not UTF-8 as",
-            "base64:... Programs read --json, which has each key as it is.",
+            "base64:... 'stator get' and 'stator delete' take these names. Programs read",
+            "--json, which has each key as it is.",
             "",
             "Examples:",
             "  stator keys --prefix user/",
             "  stator keys --json | jq .size"
         })
 final class KeysCommand extends Subcommand {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     @Option(names = "--prefix", paramLabel = "P", description = "Only keys that begin with this.")
     private String prefix = "";
 
@@ -41,7 +37,7 @@ final class KeysCommand extends Subcommand {
     public Integer call() throws Exception {
         Keys.requireReadable("--prefix", prefix);
         try (StatorClient client = store.client()) {
-            print(new KeyPages(client, prefix, false), json ? Shown::json : KeysCommand::name, terminal());
+            print(new KeyPages(client, prefix, false), json ? KeyPages.Format.JSON : KeyPages.Format.NAMES, terminal());
             return 0;
         }
     }
@@ -53,12 +49,5 @@ final class KeysCommand extends Subcommand {
         } catch (IOException e) {
             throw Failure.of("cannot write the output", e);
         }
-    }
-
-    private static String name(String line) throws IOException {
-        JsonNode key = JSON.readTree(line);
-        return key.has("key")
-                ? Shown.all(key.get("key").asText())
-                : "base64:" + key.path("keyBase64").asText();
     }
 }

@@ -42,8 +42,9 @@ public final class Main implements Callable<Integer> {
     static final int SEVERAL = 5;
 
     /** In the order of the help. */
-    private static final List<String> COMMANDS = List.of(
-            "up down stop start status ring get put delete keys import export plan bench apply completion supervise"
+    private static final List<String> COMMANDS =
+            List.of(("up down stop start status ring get put delete keys import export plan bench apply completion help"
+                            + " supervise")
                     .split(" "));
 
     private final Terminal terminal;
@@ -123,7 +124,7 @@ public final class Main implements Callable<Integer> {
         if (args.length == 1 && args[0].matches("-V|--version")) {
             return List.of();
         }
-        boolean isOne = args.length > 0 && COMMANDS.contains(args[0]) && !args[0].equals("completion");
+        boolean isOne = args.length > 0 && COMMANDS.contains(args[0]) && !args[0].matches("completion|help");
         return isOne ? List.of(args[0]) : COMMANDS;
     }
 
@@ -145,6 +146,7 @@ public final class Main implements Callable<Integer> {
             case "bench" -> new BenchCommand();
             case "apply" -> new ApplyCommand();
             case "completion" -> new CompletionCommand();
+            case "help" -> new HelpCommand();
             case "supervise" -> new SuperviseCommand();
             default -> throw new IllegalStateException("no such command: " + name);
         };
@@ -173,8 +175,7 @@ public final class Main implements Callable<Integer> {
 
     /** Prints an error in one line. Messages in the form of kubectl list several problems on lines of their own. */
     private static void printError(CommandLine command, String text) {
-        String line = text.strip()
-                .replace("'stator ", "'" + CurrentProcess.command() + " ")
+        String line = CurrentProcess.withCommand(text.strip())
                 .replaceAll(":\\s*\n\\* ", ": ")
                 .replaceAll("\\s*\n\\* ", "; ")
                 .replaceAll("\\s*\\n(?=The KeyValueStore )", "; ")

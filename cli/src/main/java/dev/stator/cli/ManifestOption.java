@@ -1,11 +1,20 @@
 package dev.stator.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.local.Failure;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads a KeyValueStore manifest. Refuses what the API server refuses. */
 final class ManifestOption {
+    private static final List<String> IGNORED =
+            List.of("service", "tls", "networkPolicy", "deletionPolicy", "paused", "image", "rebalance.mode");
+    private static final List<String> IGNORED_IN_POOLS = List.of("resources", "storage", "template");
+
     private ManifestOption() {}
 
     static KeyValueStore parse(String yaml) throws Failure {
@@ -28,5 +37,34 @@ final class ManifestOption {
                     + " cluster and keeps its data");
         }
         return store;
+    }
+
+    /** Reads the file of {@code --file}, and warns of fields that only Kubernetes heeds, unless they are defaults. */
+    static String read(Path file, Terminal terminal) throws Failure {
+        String yaml = TextFile.read(file, terminal.in());
+        ObjectMapper json = new ObjectMapper();
+        JsonNode spec = json.valueToTree(ofRunning(yaml).getSpec());
+        JsonNode defaults = json.valueToTree(parse(Manifest.exampleYaml()).getSpec());
+        List<String> ignored = new ArrayList<>(differing("spec.", IGNORED, spec, defaults));
+        JsonNode pools = spec.path("nodePools");
+        for (int i = 0; i < pools.size(); i++) {
+            String pool = "spec.nodePools[" + i + "].";
+            ignored.addAll(differing(pool, IGNORED_IN_POOLS, pools.get(i), defaults.at("/nodePools/0")));
+        }
+        if (!ignored.isEmpty()) {
+            terminal.warn("a local cluster ignores " + String.join(", ", ignored));
+        }
+        return yaml;
+    }
+
+    private static List<String> differing(String parent, List<String> fields, JsonNode one, JsonNode other) {
+        List<String> paths = new ArrayList<>();
+        for (String field : fields) {
+            String pointer = "/" + field.replace('.', '/');
+            if (!one.at(pointer).equals(other.at(pointer))) {
+                paths.add(parent + field);
+            }
+        }
+        return paths;
     }
 }

@@ -81,7 +81,7 @@ final class PutCommand extends Subcommand {
         if (isPairs) {
             return put(pairs(), how);
         }
-        Key wanted = Keys.of(key);
+        Key wanted = KeyArgument.asTyped(key, terminal());
         if (!more.isEmpty()) {
             throw new Misuse(UnknownWord.unexpected(more.get(0)));
         }
@@ -118,7 +118,7 @@ final class PutCommand extends Subcommand {
                 throw new Misuse("--pairs takes KEY=VALUE, not '" + word + "'");
             }
             Keys.requireReadable("VALUE", word);
-            pairs.put(Keys.of(word.substring(0, end)), word.substring(end + 1));
+            pairs.put(KeyArgument.asTyped(word.substring(0, end), terminal()), word.substring(end + 1));
         }
         return pairs;
     }

@@ -35,7 +35,7 @@ final class RingCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         if (key != null) {
-            Keys.of(key); // refuses text that is no key
+            KeyArgument.asTyped(key, terminal()); // refuses text that is no key
         }
         String path = key == null ? "/v1/ring?owners=true" : "/v1/ring/locate/" + KeyPages.encoded(key);
         try (StatorClient client = store.client()) {

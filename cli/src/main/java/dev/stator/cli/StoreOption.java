@@ -11,12 +11,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options that name the store of a command: one at an address, else the local cluster. */
 final class StoreOption {
+    private static final Pattern HOST_ALONE = Pattern.compile("(https://)?[^/@?#]+/?");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(names = "--endpoint", paramLabel = "URL", description = "A node or the Service, such as https://host:8443.")
     private @Nullable String endpoint;
 
@@ -60,9 +68,24 @@ final class StoreOption {
                 throw new Failure("no node of '" + cluster.name() + "' runs; start it with "
                         + directory().command("up"));
             }
+            if (ca != null) {
+                warn("--ca is ignored without --endpoint: this is the local cluster in "
+                        + directory().root());
+            }
             return config(addresses, Optional.of(cluster.ca()), wanted);
         }
-        return config(List.of(address(endpoint)), Optional.ofNullable(ca), wanted);
+        Address address = address(endpoint);
+        if (!HOST_ALONE.matcher(endpoint).matches()) {
+            warn("all of --endpoint but " + address + " is ignored");
+        }
+        if (data.isGiven()) {
+            warn("--data is ignored with --endpoint");
+        }
+        return config(List.of(address), Optional.ofNullable(ca), wanted);
+    }
+
+    private void warn(String text) {
+        ((Subcommand) command.userObject()).terminal().warn(text);
     }
 
     private static Address address(String text) throws Misuse {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
             "",
             "Without --detach the command runs until Ctrl-C or SIGTERM, then stops its nodes and ends with 0. Data"
                     + " is kept between runs.",
-            "STATOR_NODE_JAVA_OPTS adds options to the nodes' JVMs.",
+            "STATOR_NODE_JAVA_OPTS adds options to the nodes' JVMs. Only this command reads it.",
             "",
             "Examples:",
             "  stator up",
@@ -59,9 +59,8 @@ final class UpCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         if (links != null) {
-            Optional<String> given = file == null
-                    ? Optional.empty()
-                    : Optional.of(TextFile.read(file, terminal().in()));
+            Optional<String> given =
+                    file == null ? Optional.empty() : Optional.of(ManifestOption.read(file, terminal()));
             new LinkedStart(links, given, data, terminal().out()).run(detach, original);
             return 0;
         }
@@ -78,18 +77,26 @@ final class UpCommand extends Subcommand {
             yaml = LocalCommands.manifest(directory).orElse(bundled);
             store = ManifestOption.parse(yaml);
         } else {
-            yaml = TextFile.read(file, terminal().in());
+            yaml = ManifestOption.read(file, terminal());
             store = ManifestOption.ofRunning(yaml);
             directory = data.directoryOf(store.getMetadata().getName());
         }
         if (detach) {
-            Detached.start(directory, yaml, terminal().out(), supervisor -> {});
+            startDetached(directory, yaml);
             Welcome.lines(directory, ClusterFile.read(directory), CurrentProcess.command(), true)
                     .forEach(terminal().out()::println);
         } else {
             run(directory, store);
         }
         return 0;
+    }
+
+    private void startDetached(ClusterDirectory directory, String yaml) throws Failure, InterruptedException {
+        String goesOn = "the cluster " + (Detached.hasOwnSession() ? "goes" : "may go") + " on starting; "
+                + directory.command("status") + " shows it, and " + directory.command("down") + " stops it";
+        try (WarningOnSignal warning = new WarningOnSignal(terminal())) {
+            Detached.start(directory, yaml, terminal().out(), supervisor -> warning.set(goesOn));
+        }
     }
 
     private void run(ClusterDirectory directory, KeyValueStore store) throws Failure, InterruptedException {

@@ -242,6 +242,37 @@ class BulkCommandsTest {
                 .says("neither KEY");
     }
 
+    @Test
+    void aPrintedNameIsReadAndDeleted() {
+        keys.with("a\nb", "1").with("\u2028".repeat(300), "1");
+
+        for (String name : Called.with(store.called("keys")).out().lines().toList()) {
+            Called.with(store.called("get", name, "--out", "-")).prints("1");
+            Called.with(store.called("delete", name)).prints("");
+        }
+
+        assertThat(keys.values()).isEmpty();
+    }
+
+    @Test
+    void theKeyAsTypedGoesBeforeTheOneThatIsPrintedSo() {
+        keys.with("a\nb", "1");
+
+        Called.with(store.called("put", "a\\u000ab", "2")).warns("is taken as it is typed");
+        Called.with(store.called("delete", "a\\u000ab")).warns("two keys have the name");
+
+        assertThat(keys.values()).isEqualTo(Map.of("a\nb", "1"));
+    }
+
+    @Test
+    void noListHasUnicodeLineSeparators() {
+        keys.with("a\u2028\u2029\u0085b", "1");
+
+        for (String words : new String[] {"keys", "keys --json", "export"}) {
+            assertThat(Called.with(store.called(words.split(" "))).out()).contains("a\\u2028\\u2029\\u0085b");
+        }
+    }
+
     private String table(String text) throws IOException {
         return Files.writeString(directory.resolve("table"), text).toString();
     }

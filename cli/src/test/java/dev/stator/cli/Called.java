@@ -53,6 +53,11 @@ record Called(int exit, String out, String err) {
         return this;
     }
 
+    /** Checks that the command has succeeded with one warning. */
+    Called warns(String part) {
+        return isError(0).says("stator: warning: ", part);
+    }
+
     Called prints(String whole) {
         assertThat(exit).as(err).isZero();
         assertThat(err).isEmpty();

@@ -64,7 +64,7 @@ class HelpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--help", "-h", ""})
+    @ValueSource(strings = {"--help", "-h", "help", ""})
     void helpListsTheCommandsInTheOrderOfTheirUse(String word) {
         Called help = word.isEmpty() ? Called.with() : Called.with(word);
 
@@ -98,5 +98,11 @@ class HelpTest {
         assertThat(Called.with("get", "-V").out())
                 .isEqualTo(Called.with("-V").out())
                 .isNotEmpty();
+    }
+
+    @Test
+    void helpIsACommand() {
+        Called.with("help", "put").prints(Called.with("put", "--help").out());
+        Called.with("help", "statsu").isError(Main.MISUSED).says("did you mean 'status'?");
     }
 }

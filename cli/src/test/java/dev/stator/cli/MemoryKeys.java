@@ -103,8 +103,8 @@ final class MemoryKeys implements HttpHandler {
     @Override
     public synchronized void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
-        String path = exchange.getRequestURI().getRawPath();
-        if (path.equals("/v1/keys")) {
+        String path = exchange.getRequestURI().toString().replace("/v1/keys?key=", "/v1/keys/");
+        if (path.startsWith("/v1/keys?")) {
             list(exchange, parameters(exchange.getRequestURI().getRawQuery()));
         } else if (path.startsWith("/v1/keys/")) {
             String key = URLDecoder.decode(path.substring("/v1/keys/".length()), StandardCharsets.UTF_8);

@@ -44,7 +44,7 @@ class QuickTest {
         Files.copy(Path.of("src/main/launcher/quick.sh"), launcher.resolve("quick.sh"));
         Files.copy(Path.of("../stator"), directory.resolve("stator"));
         Path java = Files.createDirectories(directory.resolve("java/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho \"java $*\"\n");
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"java $*\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         cluster("https://127.0.0.1:1", store.url());
         Called.with(store.called("get", "the first handshake of a JVM takes long"));
@@ -120,6 +120,8 @@ class QuickTest {
                 "put ../x y",
                 "get a//b",
                 "delete /a",
+                "delete a\\u000ab",
+                "get base64:/3g=",
                 "put a b c",
                 "put a \u00e4",
                 "put a -f x",
@@ -211,6 +213,11 @@ class QuickTest {
 
         assertThat(called.exit()).isNotZero();
         assertThat(called.err()).doesNotContain("cat");
+    }
+
+    @Test
+    void aWrongJavaHomeIsNamed() throws Exception {
+        run("bash", "-c", "JAVA_HOME=/nope ./stator status").isError(1).says("JAVA_HOME is '/nope'");
     }
 
     private void cluster(String... urls) throws IOException {

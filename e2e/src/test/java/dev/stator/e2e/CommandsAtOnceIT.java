@@ -27,4 +27,21 @@ class CommandsAtOnceIT {
             assertThat(cluster.stator("down").out()).contains("nothing runs");
         }
     }
+
+    @Test
+    void anInterruptedStartSaysThatItGoesOn(@TempDir Path directory) {
+        Shell shell = Shell.in(directory);
+        shell.set("STATOR_NODE_JAVA_OPTS", "-Xint");
+        try (Cluster cluster = Cluster.in(shell, "data")) {
+            Shell.Result result = shell.bash("""
+                    ./stator up --detach --data data &
+                    until [ -e data/cluster.json ]; do sleep 0.1; done
+                    kill $!
+                    wait $!
+                    """, 120);
+
+            assertThat(result.err()).contains("on starting", "stator down --data data' stops it");
+            assertThat(cluster.stator("down").out()).contains("stopped");
+        }
+    }
 }

@@ -21,8 +21,8 @@ public final class DraftFile implements AutoCloseable {
     private final OutputStream out;
 
     public DraftFile(Path name) throws IOException {
-        target = Files.exists(name) ? name.toRealPath() : name; // a link stays one
-        boolean isDirect = Files.exists(target) && !Files.isRegularFile(target);
+        boolean isDirect = Files.exists(name) && !Files.isRegularFile(name);
+        target = Files.isRegularFile(name) ? name.toRealPath() : name; // a link stays one
         draft = isDirect
                 ? target
                 : target.resolveSibling(

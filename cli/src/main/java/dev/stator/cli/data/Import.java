@@ -56,7 +56,7 @@ public final class Import {
     public void run(ImportFile file) throws IOException, InterruptedException {
         Optional<Line> line = file.next();
         while (line.isPresent() && !batch.isStopped()) {
-            take(line.get());
+            take(line.get(), file);
             progress.show(batch.count(), file.fractionRead());
             line = file.next();
         }
@@ -67,8 +67,8 @@ public final class Import {
         return batch.end();
     }
 
-    private void take(Line line) throws InterruptedException {
-        String place = "line " + line.number();
+    private void take(Line line, ImportFile file) throws InterruptedException {
+        String place = file.place(line.number());
         if (line instanceof Line.Mistake mistake) {
             batch.mistake(place, mistake.reason());
         } else if (line instanceof Line.Entry entry) {
@@ -76,8 +76,7 @@ public final class Import {
             if (earlier != 0) {
                 batch.mistake(
                         place,
-                        "line " + earlier + " has the key "
-                                + Shown.quoted(entry.key().toString()) + " already");
+                        file.place(earlier) + " has the key " + Shown.quoted(KeyNames.of(entry.key())) + " already");
                 return;
             }
             long bytes = entry.versions().stream()
@@ -169,6 +168,7 @@ public final class Import {
         sha.update(ByteBuffer.allocate(4).putInt(token.length).flip());
         sha.update(token);
         sha.update(version.expires().map(Instant::toString).orElse("").getBytes(StandardCharsets.UTF_8));
+        sha.update(("\n" + version.contentType() + "\n").getBytes(StandardCharsets.UTF_8));
         sha.update(version.value());
         return "import-" + HexFormat.of().formatHex(sha.digest(), 0, 16);
     }

@@ -5,12 +5,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.Key;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,9 +41,19 @@ public final class KeyPages {
         this.next = client.fetch(path);
     }
 
-    /** Turns a line of the store into the one that is written. */
-    public interface Format {
-        String of(String line) throws IOException;
+    /** What is written for each key. */
+    public enum Format {
+        NAMES,
+        JSON,
+        EXPORT;
+
+        private String of(String line, long number, boolean isLast) throws IOException {
+            return switch (this) {
+                case NAMES -> KeyNames.of(key(line));
+                case JSON -> Shown.json(line);
+                case EXPORT -> Shown.json(ExportMarks.marked(line, number, isLast));
+            };
+        }
     }
 
     /**
@@ -53,10 +66,14 @@ public final class KeyPages {
         ProgressLine progress = new ProgressLine(show);
         OutputStream out = new BufferedOutputStream(file, 1 << 16);
         long count = 0;
+        Deque<String> lines = new ArrayDeque<>();
         while (!isEnd) {
-            for (String line : take()) {
-                out.write((format.of(line) + "\n").getBytes(StandardCharsets.UTF_8));
+            lines.addAll(take());
+            int held = format == Format.EXPORT && !isEnd ? 1 : 0; // the last key, if all further pages are empty
+            while (lines.size() > held) {
+                String line = lines.remove();
                 count++;
+                out.write((format.of(line, count, lines.isEmpty()) + "\n").getBytes(StandardCharsets.UTF_8));
             }
             out.flush(); // the next page may take a while
             progress.show(count, Optional.empty());
@@ -112,6 +129,11 @@ public final class KeyPages {
         } catch (JsonProcessingException e) {
             return "status " + answer.status();
         }
+    }
+
+    /** Reads the key of a line. */
+    static Key key(String line) throws IOException {
+        return new JsonFields(JSON.readTree(line)).key();
     }
 
     /** Percent-encodes a key, for a path or a query. */

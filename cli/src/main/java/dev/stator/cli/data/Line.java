@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A line or row of a file: a key with its versions, or the reason why it is none. */
 sealed interface Line {
-    /** Where it begins in the file, counted from 1. */
+    /** The line in which it begins, or its position in a JSON document, counted from 1. */
     long number();
 
     record Entry(long number, Key key, List<Version> versions) implements Line {

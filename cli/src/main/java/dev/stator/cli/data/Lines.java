@@ -3,14 +3,17 @@ package dev.stator.cli.data;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A format of files that have a key on each line. */
+/** Reads the keys of a file in one format. */
 interface Lines {
     /**
-     * Reads the key that begins with this line.
+     * Returns the next key or mistake; empty at the end.
      *
-     * @param number of the line, counted from 1
-     * @return a key or a mistake; empty for a line without content
-     * @throws IOException if further lines are needed, and the file cannot be read
+     * @throws IOException if the rest of the file cannot be read
      */
-    Optional<Line> parse(long number, String line) throws IOException;
+    Optional<Line> next() throws IOException;
+
+    /** Names the place of a {@link Line#number} in messages. */
+    default String place(long number) {
+        return "line " + number;
+    }
 }

@@ -42,8 +42,8 @@ public final class PrefixDelete {
         KeyPages pages = new KeyPages(client, prefix, false);
         while (!pages.isEnd() && !batch.isStopped()) {
             for (String line : pages.take()) {
-                Key key = JsonLines.key(line);
-                batch.add(Shown.quoted(key.toString()), 0, () -> client.delete(key, WriteOptions.PLAIN)
+                Key key = KeyPages.key(line);
+                batch.add(Shown.quoted(KeyNames.of(key)), 0, () -> client.delete(key, WriteOptions.PLAIN)
                         .thenApply(result -> KeyResult.of(result, KeyResult.Done.DELETED)));
                 progress.show(batch.count(), Optional.of(Math.min(1, batch.count() / (double) expected)));
             }

@@ -3,9 +3,7 @@ package dev.stator.cli.data;
 import dev.stator.client.Context;
 import dev.stator.client.ReadResult;
 import dev.stator.client.Sibling;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +17,8 @@ record StoredKey(List<Version> versions, Context context) {
     /** Reads the result of a get; empty if it failed. */
     static Optional<StoredKey> of(ReadResult result) {
         if (result instanceof ReadResult.Found found) {
-            Optional<Instant> modified = found.lastModified().flatMap(StoredKey::time);
-            Optional<Instant> expires = found.expires().flatMap(StoredKey::time);
+            Optional<Instant> modified = found.lastModified().flatMap(Times::parse);
+            Optional<Instant> expires = found.expires().flatMap(Times::parse);
             Version version = new Version(found.value(), found.contentType(), modified, expires);
             return Optional.of(new StoredKey(List.of(version), found.context()));
         } else if (result instanceof ReadResult.Siblings siblings) {
@@ -37,19 +35,11 @@ record StoredKey(List<Version> versions, Context context) {
         return new Version(sibling.value(), sibling.contentType(), sibling.lastModified(), sibling.expires());
     }
 
-    private static Optional<Instant> time(String httpDate) {
-        try {
-            return Optional.of(Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(httpDate)));
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
-    }
-
     /**
      * Decides what an import does with the versions of a file. Pure.
      *
      * <ol>
-     *   <li>A store that has all of them keeps what it has.
+     *   <li>A store that has all of them keeps what it has, unless it has more and the file replaces them.
      *   <li>A store that has some of them, and no other, gets the rest: an earlier import may have been interrupted.
      *   <li>Otherwise the newer side wins. Times are compared in whole seconds, as Last-Modified has them.
      * </ol>
@@ -59,7 +49,8 @@ record StoredKey(List<Version> versions, Context context) {
     KeyResult.Done importing(List<Version> file, boolean replaces) {
         boolean hasAll = isWithin(file, versions);
         boolean hasOnlyThese = isWithin(versions, file);
-        if (hasAll && (hasOnlyThese || !replaces)) {
+        boolean hasNoMore = hasOnlyThese && versions.size() <= file.size(); // siblings may be equal
+        if (hasAll && (hasNoMore || !replaces)) {
             return KeyResult.Done.SAME;
         }
         boolean isNewer = newest(file).getEpochSecond() > newest(versions).getEpochSecond();

@@ -25,6 +25,7 @@ final class TableRows implements Lines {
     private final TextLines text;
     private final Optional<Instant> modified;
     private final Optional<Boolean> hasEscapes;
+    private final Warnings warnings;
     private final boolean hasQuotes;
     private final CsvSchema schema;
     private final CsvFactory csv;
@@ -34,11 +35,12 @@ final class TableRows implements Lines {
      * @param modified when the values were written
      * @param hasEscapes whether backslashes escape; empty if the user has not told
      */
-    TableRows(TableHeader header, TextLines text, Instant modified, Optional<Boolean> hasEscapes) {
+    TableRows(TableHeader header, TextLines text, Instant modified, Optional<Boolean> hasEscapes, Warnings warnings) {
         this.header = header;
         this.text = text;
         this.modified = Optional.of(modified);
         this.hasEscapes = hasEscapes;
+        this.warnings = warnings;
         this.hasQuotes = header.isNamed() && !hasEscapes.orElse(false);
         CsvSchema cells = CsvSchema.emptySchema().withColumnSeparator(header.separator());
         this.schema = hasQuotes ? cells : cells.withoutQuoteChar();
@@ -52,7 +54,18 @@ final class TableRows implements Lines {
     }
 
     @Override
-    public Optional<Line> parse(long number, String line) throws IOException {
+    public Optional<Line> next() throws IOException {
+        for (Optional<String> line = text.nextFilled(); line.isPresent(); line = text.nextFilled()) {
+            Optional<Line> row = row(text.number(), line.get());
+            if (row.isPresent()) {
+                return row;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Reads the row that begins with this line; empty if all its cells are. */
+    private Optional<Line> row(long number, String line) throws IOException {
         StringBuilder row = new StringBuilder(line);
         List<String> more = new ArrayList<>();
         boolean isOpen = isOpen(line, false);
@@ -114,6 +127,10 @@ final class TableRows implements Lines {
             String cell = cells.get(i);
             if (!header.has(i) && !cell.isBlank()) {
                 throw new IllegalArgumentException(tooMany());
+            }
+            if (i < Math.min(header.key(), header.value())
+                    && !cell.strip().chars().allMatch(Character::isDigit)) {
+                warnings.add("column " + (i + 1) + " has no name, and is ignored");
             }
             if (hasQuotes && !cell.startsWith("\"") && cell.strip().startsWith("\"")) {
                 throw new IllegalArgumentException("there is a space before a quote; delete the space");

@@ -3,6 +3,7 @@ package dev.stator.cli.data;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -25,6 +26,29 @@ final class TextLines implements Closeable {
         String line = again.isEmpty() ? read() : again.remove();
         number += line.isEmpty() ? 0 : 1;
         return Optional.of(line).filter(any -> !any.isEmpty());
+    }
+
+    /** Returns the next line that is not blank; empty at the end. */
+    Optional<String> nextFilled() throws IOException {
+        Optional<String> line = next();
+        while (line.isPresent() && line.get().isBlank()) {
+            line = next();
+        }
+        return line;
+    }
+
+    /** Returns the characters after the furthest line that was read, and leaves them unread. */
+    String peek(int charsMax) throws IOException {
+        char[] chars = new char[charsMax];
+        text.mark(charsMax + 1);
+        int count = text.read(chars);
+        text.reset();
+        return new String(chars, 0, Math.max(0, count));
+    }
+
+    /** Returns the text to a caller that reads no lines. */
+    Reader whole() {
+        return text;
     }
 
     /** Returns the number of the line that was read last, counted from 1. */

@@ -23,6 +23,7 @@ public final class TextReader extends Reader {
     private static final int SAMPLE_MAX = 12;
     private static final Charset WINDOWS = Charset.forName("windows-1252");
     private static final Map<Charset, byte[]> MARKS = Map.of(
+            StandardCharsets.UTF_8, new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf},
             StandardCharsets.UTF_16LE, new byte[] {(byte) 0xff, (byte) 0xfe},
             StandardCharsets.UTF_16BE, new byte[] {(byte) 0xfe, (byte) 0xff});
 
@@ -54,11 +55,16 @@ public final class TextReader extends Reader {
     private Charset marked(Charset expected) {
         for (Map.Entry<Charset, byte[]> mark : MARKS.entrySet()) {
             byte[] wanted = mark.getValue();
-            if (bytes.remaining() >= wanted.length && bytes.get(0) == wanted[0] && bytes.get(1) == wanted[1]) {
+            if (bytes.remaining() >= wanted.length
+                    && bytes.slice(0, wanted.length).equals(ByteBuffer.wrap(wanted))) {
                 return mark.getKey();
             }
         }
         return expected;
+    }
+
+    Charset encoding() {
+        return decoder.charset();
     }
 
     /** Looks for what is no text in a piece that was read here. */

@@ -259,7 +259,6 @@ class ImportFileTest {
     @Test
     void filesWithoutAKnownFormatAreRefused() {
         assertThatThrownBy(() -> read("cart,milk\n")).hasMessageContaining("begins with 'cart,milk'");
-        assertThatThrownBy(() -> read("[{\"key\":\"a\"}]")).hasMessageContaining("JSON array");
         assertThatThrownBy(() -> read("key,value,price\na,b,c\n")).hasMessageContaining("names the column 'price'");
         assertThatThrownBy(() -> read("a\tb\nkey\tvalue\n")).hasMessageContaining("line 1 stands above the header");
     }
@@ -273,7 +272,8 @@ class ImportFileTest {
                 {"keyBase64":"/w==","versions":[{"expires":"2027-01-01T00:00:00Z","value":"/w=="}]}
                 """;
 
-        try (ImportFile file = ImportFile.open(new ByteArrayInputStream(lines.getBytes(UTF_8)), format(UTF_8), 0)) {
+        try (ImportFile file = ImportFile.open(
+                new ByteArrayInputStream(lines.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(any -> {}))) {
             Line.Entry cart = (Line.Entry) file.next().orElseThrow();
             assertThat(cart.versions()).extracting(Version::contentType).containsExactly("text/plain", Version.BYTES);
             assertThat(cart.versions().get(0).modified()).contains(Instant.parse("2026-01-01T00:00:00.5Z"));
@@ -289,21 +289,24 @@ class ImportFileTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{\"key\":\"a\"}                                           | it has no 'value' and no 'versions'",
+                "{\"key\":\"a\"}                                           | it has no 'value'",
                 "{\"key\":\"a\",\"value\":1.50}                              | 'value' must be a string; in jq, "
                         + "'tojson'",
-                "{\"key\":\"a\",\"value\":null}                              | 'value' must be a string",
+                "{\"key\":\"a\",\"value\":null}                              | it has no 'value'",
                 "{\"key\":\"a\",\"value\":\"\\ud83d\"}                         | the value is no Unicode",
                 "{\"key\":\"\\ud83d\",\"value\":\"b\"}                         | the text is no Unicode",
-                "{\"key\":\"a\",\"flags\":0,\"value\":\"Yg==\"}                | it seems to come from Consul",
-                "{\"key\":\"a\",\"versions\":[]}                               | it has no 'value' and no 'versions'",
+                "{\"key\":\"a\",\"value\":\"\",\"base64\":2}                 | 'base64' must be true or false",
+                "{\"key\":\"a\",\"value\":\"\",\"expiration_ttl\":\"1h\"}    | 'expiration_ttl' must be a positive",
+                "{\"key\":\"a\",\"value\":\"\",\"expiration\":1900000000000} | 'expiration' must be a positive",
+                "{\"after\":\"x\"}                                           | it is the cursor",
+                "{\"key\":\"a\",\"versions\":[]}                               | 'versions' must be a list",
                 "{\"key\":\"a\",\"versions\":[{\"value\":\"b c\"}]}            | 'value' is not in base64: 'b c'",
-                "{\"key\":\"a\",\"versions\":[{\"value\":null}]}               | 'value' must be a string",
-                "{\"key\":\"a\",\"versions\":[{\"value\":\"\",\"expires\":1}]} | 'expires' must be a string",
+                "{\"key\":\"a\",\"versions\":[{\"value\":null}]}               | it has no 'value'",
+                "{\"key\":\"a\",\"versions\":[{\"value\":\"\",\"expires\":1}]} | 'expires' must be a time",
                 "{\"key\":\"\",\"versions\":[{\"value\":\"\"}]}                | a key has 1 to 1024 bytes",
                 "{\"versions\":[{\"value\":\"\"}]}                             | it needs one of 'key' and 'keyBase64'",
                 "{\"key\":\"a\",\"key\":\"b\"}                                 | it is no JSON: Duplicate field",
-                "{\"key\":\"a\",                                               | the JSON object does not end",
+                "{\"key\":\"a\",                                               | the file is incomplete",
                 "{\"key\":\"a\"} x                                             | it is no JSON"
             })
     void lineThatIsNotAnEntryIsAMistake(String lineAndReason) throws IOException {
@@ -324,7 +327,8 @@ class ImportFileTest {
         String line = "{\"key\":\"a\",\"versions\":[{\"value\":\""
                 + java.util.Base64.getEncoder().encodeToString(value) + "\"}]}";
 
-        try (ImportFile file = ImportFile.open(new ByteArrayInputStream(line.getBytes(UTF_8)), format(UTF_8), 0)) {
+        try (ImportFile file = ImportFile.open(
+                new ByteArrayInputStream(line.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(any -> {}))) {
             Line.Entry entry = (Line.Entry) file.next().orElseThrow();
             assertThat(entry.versions().get(0).value()).hasSize(value.length);
         }
@@ -348,7 +352,7 @@ class ImportFileTest {
 
     private static List<String> read(InputStream bytes, ImportFile.Format format) throws IOException {
         List<String> read = new ArrayList<>();
-        try (ImportFile file = ImportFile.open(bytes, format, 1)) {
+        try (ImportFile file = ImportFile.open(bytes, format, 1, new Warnings(any -> {}))) {
             for (Optional<Line> line = file.next(); line.isPresent(); line = file.next()) {
                 if (line.get() instanceof Line.Entry entry) {
                     byte[] value = entry.versions().get(0).value();

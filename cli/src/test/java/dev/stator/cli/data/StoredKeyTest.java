@@ -23,6 +23,8 @@ class StoredKeyTest {
         "a@5 b@5, a@9,     WRITTEN, WRITTEN",
         "a@5 b@5, b@9 a@9, SAME,    SAME",
         "a@5,     a@9 b@9, SAME,    WRITTEN",
+        "a@5,     a@9 a@9, SAME,    WRITTEN",
+        "a@5 a@5, a@9 a@9, SAME,    SAME",
         "a@5 b@5, a@9 c@9, KEPT,    WRITTEN",
         "a@9 b@2, a@5 c@5, WRITTEN, WRITTEN"
     })

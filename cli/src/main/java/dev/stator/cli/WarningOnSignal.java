@@ -1,0 +1,29 @@
+package dev.stator.cli;
+
+import org.jspecify.annotations.Nullable;
+
+/** Tells the user what goes on in the background if Ctrl-C or SIGTERM ends the command before this is closed. */
+final class WarningOnSignal implements AutoCloseable {
+    private volatile @Nullable String goesOn;
+
+    WarningOnSignal(Terminal terminal) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> warn(terminal), "warning"));
+    }
+
+    /** To be called once the work has begun. */
+    void set(String text) {
+        goesOn = text;
+    }
+
+    private void warn(Terminal terminal) {
+        String text = goesOn;
+        if (text != null) {
+            terminal.warn("interrupted, but " + text);
+        }
+    }
+
+    @Override
+    public void close() {
+        goesOn = null;
+    }
+}
