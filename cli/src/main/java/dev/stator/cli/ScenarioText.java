@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.data.Shown;
 import dev.stator.cli.local.Failure;
 import dev.stator.ring.plan.Scenario;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class ScenarioText {
             Scenario scenario = reading.scenario(JSON.readTree(text));
             return new Read(scenario, reading.unknown);
         } catch (JsonProcessingException e) {
-            throw new Failure("the scenario is not JSON: " + where(e) + firstLine(e.getOriginalMessage()), e);
+            throw new Failure("the scenario is not JSON: " + where(e) + Shown.problem(e), e);
         } catch (IllegalArgumentException e) {
             throw new Failure("the scenario cannot be planned: " + e.getMessage(), e);
         }
@@ -125,10 +126,5 @@ final class ScenarioText {
 
     private static String where(JsonProcessingException e) {
         return e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-    }
-
-    /** Returns the problem alone, without Jackson's hints about its settings. */
-    private static String firstLine(String message) {
-        return message.split("\n| \\(start marker| \\(not recognized|: enable `", 2)[0];
     }
 }

@@ -92,7 +92,7 @@ class JsonImportTest {
                 .isError(Main.FAILED)
                 .says("entry 2: it is no JSON object");
         imported("[{'key':'c','value':'3'},").isError(Main.FAILED).says("it is incomplete");
-        imported("[\n{key}]").isError(Main.FAILED).says("line 2 is no JSON");
+        imported("[\nNaN]").isError(Main.FAILED).says("line 2 is no JSON: Non-standard token 'NaN'\n");
 
         assertThat(keys.values()).containsOnlyKeys("a", "b", "c");
     }

@@ -56,8 +56,7 @@ final class JsonDocuments implements Lines {
             throw new IOException(
                     JsonLines.isUnended(e)
                             ? "it is incomplete: it ends within its JSON"
-                            : "line " + parser.currentLocation().getLineNr() + " is no JSON: "
-                                    + Shown.all(e.getOriginalMessage()),
+                            : "line " + parser.currentLocation().getLineNr() + " is no JSON: " + Shown.problem(e),
                     e);
         }
         entries.end();

@@ -1,5 +1,7 @@
 package dev.stator.cli.data;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+
 /**
  * Makes text of users fit for a terminal and a log: characters that would move the cursor, start a line or change the
  * direction of text are shown as their codes. Pure.
@@ -45,6 +47,12 @@ public final class Shown {
                             }
                         });
         return shown.toString();
+    }
+
+    /** Returns what is wrong with a user's JSON, without Jackson's hints about its settings. */
+    public static String problem(JsonProcessingException mistake) {
+        return all(mistake.getOriginalMessage()
+                .split("\n| \\((start marker|for \\w+ start|not recognized)|: enable `", 2)[0]);
     }
 
     private static boolean isPlain(int c) {
