@@ -93,7 +93,7 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
                 GivenSecret.name(store));
     }
 
-    /** Returns when the nodes of a linked store get a certificate of a new authority, if they still have an older one. */
+    /** Returns when the nodes of a linked store begin to use a new authority; empty if they use the newest. */
     public static Optional<Instant> authorityChange(Names names, Map<String, Secret> existing) {
         return certificate(existing, names.internode(), "ca.crt")
                 .flatMap(authority -> certificate(existing, names.internode(), "tls.crt")

@@ -25,7 +25,7 @@ public record LinkState(
         String name,
         List<Store> stores,
         List<String> givenUp) {
-    /** Annotation that gives the links to a resource. Its value is that resource's UID, so a copy of it does nothing. */
+    /** Annotation that gives the links to a resource. Its value is that resource's UID, which a copy lacks. */
     static final String ORIGINAL = "stator.dev/original";
 
     public LinkState {

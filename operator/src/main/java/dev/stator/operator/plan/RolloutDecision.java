@@ -43,7 +43,7 @@ public sealed interface RolloutDecision {
      */
     record Replace(List<NodePod> pods, int left, String progress) implements RolloutDecision {
         /** Returns the replacement of the first pod only. */
-        public Replace alone() {
+        Replace alone() {
             return new Replace(pods.subList(0, 1), left, progress);
         }
 

@@ -84,6 +84,11 @@ public record StorePlan(
         return new StorePlan(refused, sizes, emptyPools, ring, other, rollback, removal, approval, growth);
     }
 
+    /** Returns the same plan with one pod to replace at most. A group that cannot be evicted would block all drains. */
+    public StorePlan withoutGroup() {
+        return rollout instanceof RolloutDecision.Replace replace ? with(replace.alone()) : this;
+    }
+
     /** Whether there is nothing to do until the resource or the cluster changes. */
     public boolean isAtRest() {
         return refused.isEmpty()

@@ -139,7 +139,10 @@ final class Pass {
         Running running = observe(data.clusterId(), found, tls);
         Observed seen = running.seen();
         StorePlan plan = StorePlan.decide(store, seen, names::endpoint, objects.templates());
-        plan = aloneAfterRefusal(inTurn(plan, objects, running.pods()));
+        plan = inTurn(plan, objects, running.pods());
+        if (shared.refusedEviction().contains(names)) {
+            plan = plan.withoutGroup();
+        }
 
         // 4. Read all objects with names of the store. If one belongs to another owner, change nothing.
         wantSecrets(tls, found.volumes());
@@ -235,14 +238,6 @@ final class Pass {
             hold = Optional.of(wait.hold());
         }
         return hold.map(why -> plan.with(new RolloutDecision.Later(why))).orElse(plan);
-    }
-
-    /** A group forbids all drains while it is evicted. So after a refusal one pod is tried, under the usual budget. */
-    private StorePlan aloneAfterRefusal(StorePlan plan) {
-        return plan.rollout() instanceof RolloutDecision.Replace replace
-                        && shared.refusedEviction().contains(names)
-                ? plan.with(replace.alone())
-                : plan;
     }
 
     private void wantSecrets(TlsSecrets tls, List<Volume> volumes) {
