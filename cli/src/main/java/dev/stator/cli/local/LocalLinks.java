@@ -107,7 +107,8 @@ public final class LocalLinks {
             }
             if (!isNamed && clusterId(known).equals(id)) {
                 throw new Failure(store.name() + " is linked with " + name + " in " + known.root()
-                        + ": name that store too, add --original if a copy replaces it, or give it up by deleting its entry in "
+                        + ": name that store too, add --original if a copy replaces it,"
+                        + " or give it up by deleting its entry in "
                         + store.directory().linksFile());
             }
         }
@@ -190,8 +191,8 @@ public final class LocalLinks {
             all.add(name + "=" + other.root());
         }
         String reason = "this store was copied or moved from " + former.root()
-                + ". If it replaces the original for good, run: stator up --links '"
-                + all.toString().replace("'", "'\\''") + "' --original --detach";
+                + ". If it replaces the original for good, \"stator up --links '"
+                + all.toString().replace("'", "'\\''") + "' --original --detach\" resumes its links";
         edit(directory, paused -> paused.put(COPY, reason));
         Documents.write(directory.linkedFile(), Documents.json(linked));
     }

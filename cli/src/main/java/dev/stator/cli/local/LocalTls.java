@@ -46,6 +46,11 @@ final class LocalTls {
         }
     }
 
+    /** Lets {@link #prepare} make a new authority for clients. */
+    static void deleteClientAuthority(ClusterDirectory cluster) throws Failure {
+        Documents.delete(cluster.tls().resolve("ca.key"));
+    }
+
     Path certificate(String name) {
         return directory.resolve(name + ".crt");
     }

@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
  * <ol>
  *   <li>its links are paused until a person says that it is the original;
  *   <li>it gets a new internode authority, so that the original's nodes and linked stores refuse its nodes;
- *   <li>it gets new ports if the original still exists, so that the clients of one never reach the other.
+ *   <li>if the original still exists, it gets new ports and a new authority for clients. So the clients of one never
+ *       reach the other, not even by the addresses in the copied ring.
  * </ol>
  */
 final class Relocation {
@@ -45,10 +46,11 @@ final class Relocation {
         Optional<ClusterDirectory> former = formerPlace(directory);
         Optional<Identity> identity = Identity.read(directory);
         if (former.isPresent() && identity.isPresent()) {
-            record(directory, former.get());
+            record(directory, former.get()); // it may be known from cluster.json only
             LocalLinks.pauseAsCopy(directory, former.get());
             LocalTls.deleteInternodeKeys(directory, identity.get().ports().keySet());
             if (isUnstartedCopy(directory)) {
+                LocalTls.deleteClientAuthority(directory);
                 identity.get()
                         .withOtherPorts(new FreePorts(new SplittableRandom(), FreePorts::isFree))
                         .write(directory);

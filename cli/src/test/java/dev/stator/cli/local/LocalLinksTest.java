@@ -70,6 +70,9 @@ class LocalLinksTest {
         assertThat(links("copy").has("copy")).isFalse();
         assertThat(first("us", "address")).contains(firstAddress("copy")).doesNotContain(firstAddress("eu"));
         assertThat(first("us", "ca")).isNotEqualTo(before.at("/stores/0/ca").asText());
+        assertThat(LocalTls.ca(directory("copy")))
+                .content()
+                .isNotEqualTo(Files.readString(LocalTls.ca(directory("eu"))));
         assertThatThrownBy(() -> linkAsEu("eu", false)).hasMessageContaining("--original");
 
         copy("copy", "later");
