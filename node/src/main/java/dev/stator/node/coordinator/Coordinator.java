@@ -11,6 +11,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.Horizon;
 import dev.stator.node.record.Records;
@@ -136,7 +137,7 @@ public final class Coordinator {
         return context.limit.limit();
     }
 
-    public void write(ClientWrite request, int timeoutMillis, Consumer<WriteOutcome> then) {
+    public void write(ClientWrite request, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
         ClusterView view = context.view();
         if (view == null) {
             then.accept(context.rejected(WriteOutcome.Why.NOT_READY));
@@ -155,19 +156,20 @@ public final class Coordinator {
             then.accept(outcome);
         };
         Clock.Ticks deadline = context.clock.monotonic().plusMillis(timeoutMillis);
-        begin(write, deadline, done);
+        begin(write, client, deadline, done);
     }
 
-    private void begin(ClientWrite write, Clock.Ticks deadline, Consumer<WriteOutcome> done) {
-        Runnable again = () -> begin(write, deadline, done);
+    private void begin(ClientWrite write, Requester client, Clock.Ticks deadline, Consumer<WriteOutcome> done) {
+        Runnable again = () -> begin(write, client, deadline, done);
         if (context.route(write.key()).readers().contains(context.self())) {
             Consumer<Reply.Reason> forward =
-                    reason -> new ForwardOperation(context, write, deadline, done, again).startAfter(reason);
-            new WriteOperation(context, write, Attempt.first(deadline), new WriteOperation.Ending(done, forward))
+                    reason -> new ForwardOperation(context, write, client, deadline, done, again).startAfter(reason);
+            new WriteOperation(
+                            context, write, client, Attempt.first(deadline), new WriteOperation.Ending(done, forward))
                     .start();
         } else {
             context.telemetry.count(Telemetry.Counter.FORWARD);
-            new ForwardOperation(context, write, deadline, done, again).start();
+            new ForwardOperation(context, write, client, deadline, done, again).start();
         }
     }
 
@@ -182,7 +184,7 @@ public final class Coordinator {
      * Coordinates a write that another node has forwarded, or answers NOT_ME. A repeated message is ignored, so that no
      * attempt is done twice.
      */
-    public void forwarded(StoreId from, Request.Forward request, Consumer<Reply> answer) {
+    public void forwarded(StoreId from, Request.Forward request, Clock.Ticks arrived, Consumer<Reply> answer) {
         if (!heard.add(new Heard(from, request.id()))) {
             return;
         }
@@ -213,7 +215,6 @@ public final class Coordinator {
             return;
         }
         context.limit.begun();
-        Clock.Ticks now = context.clock.monotonic();
         WriteOperation.Ending ending = new WriteOperation.Ending(
                 outcome -> {
                     ended(outcome, began);
@@ -226,13 +227,26 @@ public final class Coordinator {
         new WriteOperation(
                         context,
                         request.write(),
+                        new Forwarder(context, from, request, arrived),
                         new Attempt(
-                                now.plusMillis(request.timeoutMillis()),
-                                now.plusMillis(request.startByMillis()),
+                                arrived.plusMillis(request.timeoutMillis()),
+                                arrived.plusMillis(request.startByMillis()),
                                 request.askFirst(),
                                 request.asFallback(),
                                 request.last()),
                         ending)
                 .start();
+    }
+
+    /** Tells the coordinator of a write that this node has forwarded whether its client still waits. */
+    public void confirm(Request.Confirm question, Consumer<Reply> answer) {
+        Reply refused = new Reply.Refused(question.id(), Reply.Reason.LATE, 0);
+        Requester client = context.forwardedFor.get(question.forward());
+        if (client == null) {
+            answer.accept(refused);
+        } else {
+            client.check(
+                    () -> answer.accept(client.unseenMillis().isPresent() ? new Reply.Same(question.id()) : refused));
+        }
     }
 }

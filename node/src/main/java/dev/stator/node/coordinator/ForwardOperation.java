@@ -8,6 +8,7 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Clock;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.Placement;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link ForwardDecision} says which of them gets the write when. The first may start it only within a fifth of the
  * deadline. After silence for that fifth, another one gets it too, under the same identity. If no node takes the write
- * since the rings of this node and of an owner differ, it begins anew a little later.
+ * since the rings of this node and of an owner differ, it begins anew a little later. No target gets the write once its client has given up.
  */
 final class ForwardOperation {
     private static final int SILENCE_DIVISOR = 5;
@@ -40,6 +41,8 @@ final class ForwardOperation {
 
     private final OperationContext context;
     private final ClientWrite write;
+    private final Requester client;
+    private final Presence presence;
     private final Clock.Ticks deadline;
     private final Consumer<WriteOutcome> then;
     private final Runnable again;
@@ -55,11 +58,14 @@ final class ForwardOperation {
     ForwardOperation(
             OperationContext context,
             ClientWrite write,
+            Requester client,
             Clock.Ticks deadline,
             Consumer<WriteOutcome> then,
             Runnable again) {
         this.context = context;
         this.write = write;
+        this.client = client;
+        this.presence = new Presence(client, context.telemetry);
         this.deadline = deadline;
         this.then = then;
         this.again = again;
@@ -149,7 +155,15 @@ final class ForwardOperation {
     }
 
     private void send(Step.Send step) {
+        if (ended) {
+            return;
+        }
         Target to = step.to();
+        if (!presence.isCertain()) {
+            Reply late = new Reply.Outcome(context.calls.unanswered(), context.rejected(WriteOutcome.Why.LATE));
+            presence.check(() -> send(step), () -> take(decision.after(to, late)));
+            return;
+        }
         int startByMillis = step.isSecond() || step.isLast() ? remaining() : context.remainingMillis(silentAt);
         if (to.store().equals(context.self())) {
             coordinateHere(step, startByMillis);
@@ -157,6 +171,7 @@ final class ForwardOperation {
         }
         RequestId id = context.calls.open(to.store(), this::replied);
         asked.put(id, to);
+        context.forwardedFor.put(id, client);
         context.network.send(
                 to.store(),
                 new Request.Forward(
@@ -179,6 +194,7 @@ final class ForwardOperation {
         WriteOperation operation = new WriteOperation(
                 context,
                 write,
+                client,
                 attempt,
                 new WriteOperation.Ending(
                         outcome -> replied(new Reply.Outcome(id, outcome)),
@@ -189,6 +205,7 @@ final class ForwardOperation {
 
     private void replied(Reply reply) {
         Target from = asked.remove(reply.id());
+        context.forwardedFor.remove(reply.id());
         if (from != null && !ended) {
             haveRingsDiffered |= reply instanceof Reply.NotMe notMe
                     && (notMe.reason() == Reply.Reason.NOT_OWNER || notMe.reason() == Reply.Reason.BEHIND);
@@ -219,6 +236,7 @@ final class ForwardOperation {
         if (!ended) {
             ended = true;
             asked.keySet().forEach(context.calls::forget);
+            asked.keySet().forEach(context.forwardedFor::remove);
             timer.cancel();
             if (here != null) {
                 here.giveUp();

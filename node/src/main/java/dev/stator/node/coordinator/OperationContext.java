@@ -4,12 +4,14 @@ import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
+import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Network;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.Horizon;
@@ -23,8 +25,10 @@ import dev.stator.ring.PreferenceList;
 import dev.stator.ring.StoreId;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -55,6 +59,7 @@ final class OperationContext {
     final RecentLatency latency = new RecentLatency(95, 5_000_000);
     final AdmissionLimit limit;
     final RingWaiters ringWaiters = new RingWaiters();
+    final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     Consumer<Key> writeReport = key -> {};
     private @Nullable ClusterView view;
 

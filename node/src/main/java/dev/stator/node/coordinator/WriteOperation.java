@@ -7,6 +7,7 @@ import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.RecordReader;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *       asks other owners what they know. If they are slow, a put continues with the answers that it has, since it is
  *       never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
- *       very write, its state is fetched first, and the key is taken again.
+ *       very write, its state is fetched first, and the key is taken again. So it is after a check of the client ({@link Presence}).
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
  * </ol>
@@ -66,6 +67,7 @@ final class WriteOperation {
     private final Clock.Ticks started;
     private final Clock.Ticks deadline;
     private final Attempt attempt;
+    private final Presence presence;
     private final Ending ending;
     private final Runnable restart = this::start;
     private final Map<RequestId, StoreId> asking = new LinkedHashMap<>(4);
@@ -82,12 +84,13 @@ final class WriteOperation {
     private boolean isLost; // the record is damaged, and no other owner can have it: the write replaces it
     private Records records;
 
-    WriteOperation(OperationContext context, ClientWrite write, Attempt attempt, Ending ending) {
+    WriteOperation(OperationContext context, ClientWrite write, Requester requester, Attempt attempt, Ending ending) {
         this.context = context;
         this.write = write;
         this.key = write.key();
         this.started = context.clock.monotonic();
         this.attempt = attempt;
+        this.presence = new Presence(requester, context.telemetry);
         this.deadline = attempt.deadline();
         this.records = context.records;
         this.ending = ending;
@@ -243,6 +246,9 @@ final class WriteOperation {
             end(context.rejected(WriteOutcome.Why.LATE), null);
         } else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {
             end(null, Reply.Reason.LATE);
+        } else if (!presence.isCertain()) {
+            Runnable again = () -> records.take(key, taker(route, false));
+            presence.check(again, () -> end(context.rejected(WriteOutcome.Why.LATE), null));
         } else {
             KeyState own = record.state().merge(fetched);
             long wall = context.clock.wall().millis();

@@ -6,7 +6,6 @@ import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.TransferProgress;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.node.view.MemberSeen;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
@@ -54,9 +53,9 @@ final class AdminPages implements Resources {
     }
 
     @Override
-    public void handle(
-            HttpMethod method, String uri, HttpHeaders headers, byte[] body, int waitedMillis, Consumer<Answer> then) {
-        Optional<Problem> refusal = refusalOf(method, uri);
+    public void handle(Incoming request, Consumer<Answer> then) {
+        String uri = request.head().uri();
+        Optional<Problem> refusal = refusalOf(request.head().method(), uri);
         if (refusal.isEmpty() && uri.startsWith(ConsolePages.PREFIX)) {
             console.data(uri, then);
         } else {

@@ -2,6 +2,7 @@ package dev.stator.node.http;
 
 import dev.stator.node.kernel.Gateway;
 import dev.stator.node.kernel.NodeStatus;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -48,7 +49,14 @@ public final class AdminServer {
                 .addLast(
                         new IdleStateHandler(0, 0, HttpServer.IDLE_SECONDS),
                         HttpServer.codec(),
-                        new ExchangeHandler(pages, budgets, BODY_MAX_BYTES, false, () -> false, date)));
+                        new ExchangeHandler(
+                                pages,
+                                budgets,
+                                BODY_MAX_BYTES,
+                                false,
+                                () -> false,
+                                date,
+                                any -> () -> Requester.LOCAL)));
     }
 
     public int port() {

@@ -1,6 +1,8 @@
 package dev.stator.node.http;
 
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -26,6 +28,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +60,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     private final boolean isHttp2;
     private final BooleanSupplier isLeaving;
     private final AnswerWriter writer;
+    private final Function<Channel, Supplier<Requester>> clients;
     private final Deque<Incoming> waiting = new ArrayDeque<>(2);
     private @Nullable Incoming gathering;
     private @Nullable Incoming underWay;
@@ -87,12 +92,14 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
             int maxValueBytes,
             boolean isHttp2,
             BooleanSupplier isLeaving,
-            DateLine date) {
+            DateLine date,
+            Function<Channel, Supplier<Requester>> clients) {
         this.resources = resources;
         this.budgets = budgets;
         this.maxValueBytes = maxValueBytes;
         this.isHttp2 = isHttp2;
         this.isLeaving = isLeaving;
+        this.clients = clients;
         this.writer = new AnswerWriter(budgets, date, this::handleNext);
     }
 
@@ -111,7 +118,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest head) {
-        Incoming next = new Incoming(head, isHttp2, budgets.bodies(), maxValueBytes);
+        Incoming next = new Incoming(head, clients.apply(context.channel()), isHttp2, budgets.bodies(), maxValueBytes);
         if (head.decoderResult().isFailure()) {
             isClosing = true; // the start of the next request is unknown
             gathering = null;
@@ -248,9 +255,8 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
             answered(context, request, Router.refusal(method, request.problem().orElseThrow()));
             return;
         }
-        int waited = request.waitedMillis();
         try {
-            resources.handle(method, request.head().uri(), request.head().headers(), request.body(), waited, answer -> {
+            resources.handle(request, answer -> {
                 if (context.executor().inEventLoop()) {
                     answered(context, request, answer);
                 } else {

@@ -23,8 +23,12 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -99,9 +103,14 @@ public final class HttpServer {
         KeyResource keys = new KeyResource(gateway, tokens, telemetry);
         this.router =
                 new Router(keys, new KeyListResource(gateway, store.settings(), keys), new RingResource(view, store));
+        Map<EventExecutor, LoopPolls> polls = new HashMap<>();
+        at.loops().forEach(loop -> polls.put(loop, new LoopPolls(loop)));
         this.listener = at.bind(channel -> {
             connections.add(channel);
-            channel.pipeline().addLast(tls.get().newHandler(channel.alloc()), new ByProtocol());
+            SslHandler session = tls.get().newHandler(channel.alloc());
+            ConnectionWatch watch =
+                    new ConnectionWatch(channel, session, Objects.requireNonNull(polls.get(channel.eventLoop())));
+            channel.pipeline().addLast(watch, session, new ByProtocol(watch));
         });
     }
 
@@ -163,8 +172,11 @@ public final class HttpServer {
     }
 
     private final class ByProtocol extends ApplicationProtocolNegotiationHandler {
-        ByProtocol() {
+        private final ConnectionWatch watch;
+
+        ByProtocol(ConnectionWatch watch) {
             super(ApplicationProtocolNames.HTTP_1_1);
+            this.watch = watch;
         }
 
         @Override
@@ -192,7 +204,8 @@ public final class HttpServer {
         }
 
         private ExchangeHandler exchange(boolean isStream) {
-            return new ExchangeHandler(router, budgets, maxValueBytes, isStream, () -> isLeaving, date);
+            return new ExchangeHandler(
+                    router, budgets, maxValueBytes, isStream, () -> isLeaving, date, watch::clientOn);
         }
 
         /** Answers a client that sends HTTP without TLS, before the connection closes. */

@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import dev.stator.node.port.Requester;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -13,6 +14,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class Incoming {
     private static final byte[] NO_BODY = {};
 
     private final HttpRequest head;
+    private final Supplier<Requester> client;
     private final BodyBudget budget;
     private final int bytesMax;
     private final long announced;
@@ -36,8 +39,9 @@ final class Incoming {
     private @Nullable Problem problem;
 
     /** Checks the head, and may refuse the request. */
-    Incoming(HttpRequest head, boolean isHttp2, BodyBudget budget, int bytesMax) {
+    Incoming(HttpRequest head, Supplier<Requester> client, boolean isHttp2, BodyBudget budget, int bytesMax) {
         this.head = head;
+        this.client = client;
         this.budget = budget;
         this.bytesMax = bytesMax;
         this.announced = head.decoderResult().isFailure() ? 0 : HttpUtil.getContentLength(head, 0L);
@@ -102,6 +106,11 @@ final class Incoming {
 
     HttpRequest head() {
         return head;
+    }
+
+    /** Begins to watch the client of a write whose body has arrived. */
+    Requester client() {
+        return client.get();
     }
 
     Optional<Problem> problem() {

@@ -5,6 +5,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
@@ -89,7 +90,9 @@ final class KeyResource {
                 .with("required", notMet.required());
     }
 
-    void put(Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Consumer<Answer> then) throws Refused {
+    void put(
+            Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
         requireNoVersion(target);
         Optional<CausalContext> context = RequestOptions.context(headers, tokens, target.key());
         Condition condition = Preconditions.ofWrite(headers);
@@ -101,7 +104,7 @@ final class KeyResource {
             RequestOptions.requireAccept(headers); // refuses a bad header before the write
         }
         long started = System.nanoTime();
-        gateway.write(write, timeout, outcome -> {
+        gateway.write(write, timeout, client, outcome -> {
             observe(Telemetry.Operation.PUT, endingOf(outcome), started);
             if (showsValue && outcome instanceof WriteOutcome.Written written) {
                 represent(target, write, headers, remaining(timeout, started), written, then);
@@ -137,7 +140,8 @@ final class KeyResource {
                 })));
     }
 
-    void delete(Target.OfKey target, HttpHeaders headers, int timeout, Consumer<Answer> then) throws Refused {
+    void delete(Target.OfKey target, HttpHeaders headers, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
         requireNoVersion(target);
         Optional<CausalContext> context = RequestOptions.context(headers, tokens, target.key());
         Condition condition = Preconditions.ofWrite(headers);
@@ -148,9 +152,9 @@ final class KeyResource {
             observe(Telemetry.Operation.DELETE, endingOf(outcome), started);
             then.accept(guarded(true, () -> answer(write, headers, outcome)));
         };
-        gateway.write(write, timeout, outcome -> {
+        gateway.write(write, timeout, client, outcome -> {
             if (isRetry && outcome instanceof WriteOutcome.NothingToDelete) { // PROTOCOL rule 19
-                gateway.write(write.leavingTombstone(), remaining(timeout, started), ended);
+                gateway.write(write.leavingTombstone(), remaining(timeout, started), client, ended);
             } else {
                 ended.accept(outcome);
             }

@@ -77,6 +77,7 @@ public final class PrometheusTelemetry implements Telemetry {
             case FORWARD -> "Writes forwarded to an owner.";
             case STALE_EPOCH -> "Operations restarted because a replica had a newer ring.";
             case NEED_WHOLE -> "Replica writes repeated with the whole value.";
+            case WRITE_ABANDONED -> "Attempts at writes that were dropped since their client had given up.";
             case SAME_WRITE -> "Retries recognised as the same write.";
             case DOT_AMNESIA -> "Versions of this node that peers knew and the node had lost; stays 0.";
             case DOT_CONFLICT -> "Versions with the same id and different content; stays 0.";

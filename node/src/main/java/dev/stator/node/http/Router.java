@@ -19,16 +19,17 @@ final class Router implements Resources {
     }
 
     @Override
-    public void handle(
-            HttpMethod method, String uri, HttpHeaders headers, byte[] body, int waitedMillis, Consumer<Answer> then) {
+    public void handle(Incoming request, Consumer<Answer> then) {
+        HttpMethod method = request.head().method();
+        HttpHeaders headers = request.head().headers();
         try {
-            Target target = targetOf(method, uri);
+            Target target = targetOf(method, request.head().uri());
             if (target instanceof Target.OfKey key) {
-                handleKey(method, key, headers, body, waitedMillis, then);
+                handleKey(key, request, then);
             } else if (target instanceof Target.OfKeys ofKeys) {
                 Preconditions.requireNone(headers);
                 Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
-                list.get(ofKeys, timeoutMillis(headers, waitedMillis), then);
+                list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
             } else {
                 Preconditions.requireNone(headers);
                 then.accept(read(target));
@@ -70,21 +71,16 @@ final class Router implements Resources {
         return target;
     }
 
-    private void handleKey(
-            HttpMethod method,
-            Target.OfKey target,
-            HttpHeaders headers,
-            byte[] body,
-            int waitedMillis,
-            Consumer<Answer> then)
-            throws Refused {
-        int timeout = timeoutMillis(headers, waitedMillis);
+    private void handleKey(Target.OfKey target, Incoming request, Consumer<Answer> then) throws Refused {
+        HttpMethod method = request.head().method();
+        HttpHeaders headers = request.head().headers();
+        int timeout = timeoutMillis(headers, request.waitedMillis());
         if (isRead(method)) {
             keys.get(target, headers, timeout, then);
         } else if (method.equals(HttpMethod.PUT)) {
-            keys.put(target, headers, body, timeout, then);
+            keys.put(target, headers, request.body(), timeout, request.client(), then);
         } else {
-            keys.delete(target, headers, timeout, then);
+            keys.delete(target, headers, timeout, request.client(), then);
         }
     }
 

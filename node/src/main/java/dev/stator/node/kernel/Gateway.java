@@ -5,6 +5,7 @@ import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Requester;
 import dev.stator.ring.Key;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,7 +20,13 @@ public interface Gateway {
 
     void keys(KeysQuery query, int timeoutMillis, Consumer<KeysOutcome> then);
 
-    void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then);
+    /** @param client may end its checks on any thread */
+    void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then);
+
+    /** A write of a caller in this process. */
+    default void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then) {
+        write(write, timeoutMillis, Requester.LOCAL, then);
+    }
 
     /** The other stores whose contexts are valid here (PROTOCOL rule 27). */
     default List<String> linkedClusterIds() {

@@ -18,6 +18,7 @@ import dev.stator.node.message.SessionLives;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.Requester;
 import dev.stator.node.rollback.GatedNetwork;
 import dev.stator.node.rollback.PeerGate;
 import dev.stator.node.view.ClusterView;
@@ -209,12 +210,12 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     }
 
     @Override
-    public void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then) {
+    public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
         Seat seat = seatOf(write.key());
         if (isInDoubt()) {
             on(seat, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
         } else {
-            on(seat, () -> seat.shard().write(write, timeoutMillis, then));
+            on(seat, () -> seat.shard().write(write, timeoutMillis, new RequesterOnLoop(client, seat.loop()), then));
         }
     }
 
@@ -224,7 +225,8 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
             pullRingIfNewer(from, request.epoch());
             if (isTrusted(from, message)) {
                 Seat seat = seatOf(request.key());
-                handOver(seat, () -> seat.shard().receive(from, request));
+                Clock.Ticks arrived = clock.monotonic();
+                handOver(seat, () -> seat.shard().receive(from, request, arrived));
             }
         } else if (message instanceof PartitionRequest question) {
             pullRingIfNewer(from, question.fence().epoch());

@@ -24,6 +24,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
@@ -352,8 +353,8 @@ public final class Shard {
         coordinator.get(key, timeoutMillis, then);
     }
 
-    public void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then) {
-        coordinator.write(write, timeoutMillis, then);
+    public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
+        coordinator.write(write, timeoutMillis, client, then);
     }
 
     /** Gathers a page of keys, also from other shards. */
@@ -366,9 +367,10 @@ public final class Shard {
         listing.ask(question, then);
     }
 
-    public void receive(StoreId from, Request request) {
+    /** @param arrived when the request reached the node; it may have waited for this loop since */
+    public void receive(StoreId from, Request request, Clock.Ticks arrived) {
         if (request instanceof Request.ToReplica toReplica) {
-            Clock.Ticks deadline = ports.clock().monotonic().plusMillis(request.timeoutMillis());
+            Clock.Ticks deadline = arrived.plusMillis(request.timeoutMillis());
             replica.serve(toReplica, reply -> {
                 if (reply instanceof Reply.Kept) {
                     links.kept(from, request);
@@ -378,7 +380,10 @@ public final class Shard {
                 }
             });
         } else if (request instanceof Request.Forward forward) {
-            coordinator.forwarded(from, forward, reply -> ports.network().send(from, reply));
+            coordinator.forwarded(
+                    from, forward, arrived, reply -> ports.network().send(from, reply));
+        } else if (request instanceof Request.Confirm confirm) {
+            coordinator.confirm(confirm, reply -> ports.network().send(from, reply));
         } else {
             throw new IllegalStateException("no such request: " + request);
         }

@@ -26,6 +26,9 @@ public record ClientWrite(
         Condition condition,
         long takenIn) {
 
+    /** How long a write may go on without a sign that its client still waits (PROTOCOL rule 8). */
+    public static final long UNSEEN_MILLIS_MAX = 100;
+
     public static ClientWrite put(
             Key key,
             String contentType,

@@ -22,7 +22,7 @@ public sealed interface Reply extends Message {
     /** The replica's state; EMPTY if it does not know the key. The answer to an ask has no bytes. */
     record State(RequestId id, KeyState state) implements FromReplica {}
 
-    /** The replica's state has the digest that the read named. */
+    /** The replica's state has the digest that the read named; or the client of a forwarded write still waits. */
     record Same(RequestId id) implements FromReplica {}
 
     record Kept(RequestId id) implements FromReplica {}

@@ -31,7 +31,10 @@ public sealed interface Request extends Message {
             return new Hint(hint.id, hint.fence, hint.key, left, hint.state);
         } else if (this instanceof Forward it) {
             int startBy = (int) Math.max(0, it.startByMillis - millis);
-            return new Forward(it.id, it.epoch, left, startBy, it.askFirst, it.last, it.asFallback, it.write);
+            int waited = (int) (it.waitedMillis + millis);
+            return new Forward(it.id, it.epoch, left, startBy, it.askFirst, it.last, it.asFallback, it.write, waited);
+        } else if (this instanceof Confirm confirm) {
+            return new Confirm(confirm.id, confirm.epoch, confirm.key, left, confirm.forward);
         }
         throw new IllegalStateException("no such request: " + this);
     }
@@ -88,6 +91,7 @@ public sealed interface Request extends Message {
      *     too
      * @param asFallback whether no owner is in reach: the receiver then coordinates as a fallback, and keeps the state
      *     as a hint
+     * @param waitedMillis how long the message has waited in queues
      */
     record Forward(
             RequestId id,
@@ -97,11 +101,31 @@ public sealed interface Request extends Message {
             boolean askFirst,
             boolean last,
             boolean asFallback,
-            ClientWrite write)
+            ClientWrite write,
+            int waitedMillis)
             implements Request {
+        /** A write that has not waited yet. */
+        public Forward(
+                RequestId id,
+                long epoch,
+                int timeoutMillis,
+                int startByMillis,
+                boolean askFirst,
+                boolean last,
+                boolean asFallback,
+                ClientWrite write) {
+            this(id, epoch, timeoutMillis, startByMillis, askFirst, last, asFallback, write, 0);
+        }
+
         @Override
         public Key key() {
             return write.key();
         }
     }
+
+    /**
+     * "Does the client of this forwarded write still wait?" (PROTOCOL rule 8). Answered by {@link Reply.Same} if it does,
+     * and otherwise by {@link Reply.Refused}.
+     */
+    record Confirm(RequestId id, long epoch, Key key, int timeoutMillis, RequestId forward) implements Request {}
 }

@@ -38,6 +38,8 @@ public interface Telemetry {
         STALE_EPOCH,
         NEED_WHOLE,
         SAME_WRITE,
+        /** A write was not decided or not forwarded, since its client had given up. */
+        WRITE_ABANDONED,
         /** A context or state contained a dot above this node's own counter (PROTOCOL rule 3): stays 0. */
         DOT_AMNESIA,
         /** Two different values had the same dot: stays 0. */

@@ -1,6 +1,7 @@
 package dev.stator.node.wire;
 
 import dev.stator.node.message.Message;
+import dev.stator.node.message.Request;
 import dev.stator.node.message.SessionLives;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
@@ -176,7 +177,9 @@ final class InboundSession extends ByteToMessageDecoder {
             }
             return;
         }
-        Message fresh = Freshness.after(ageMillis, message);
+        // the process may have been paused since the read, and the client of a forwarded write may have given up
+        long sinceReadMillis = message instanceof Request.Forward ? wire.nowMillis() - readMillis : 0;
+        Message fresh = Freshness.after(ageMillis + sinceReadMillis, message);
         if (fresh == null) {
             wire.count(WireEvent.DROPPED_LATE);
         } else {

@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Gossip;
 import dev.stator.node.message.KeysRequest;
@@ -35,7 +36,7 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 1;
+    static final int LEVEL = 2;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -44,6 +45,7 @@ public final class MessageCodec {
     private static final int WRITE = 18;
     private static final int FORWARD = 19;
     private static final int HINT = 20;
+    private static final int CONFIRM = 21;
     private static final int COMPARE_LEAVES = 24;
     private static final int COMPARE_KEYS = 25;
     private static final int COMPARE_TOMBSTONES = 26;
@@ -73,6 +75,7 @@ public final class MessageCodec {
             Map.entry(Request.Ask.class, ASK),
             Map.entry(Request.Forward.class, FORWARD),
             Map.entry(Request.Hint.class, HINT),
+            Map.entry(Request.Confirm.class, CONFIRM),
             Map.entry(Reply.Kept.class, KEPT),
             Map.entry(Reply.State.class, STATE),
             Map.entry(Reply.Same.class, SAME),
@@ -112,6 +115,7 @@ public final class MessageCodec {
     private static final int ASK_FIRST = 1;
     private static final int LAST = 2;
     private static final int AS_FALLBACK = 4;
+    private static final int HAS_WAITED = 8;
 
     private MessageCodec() {}
 
@@ -128,7 +132,15 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
+        if (message instanceof Request.Confirm || message instanceof Request.Forward forward && hasWaited(forward)) {
+            return 2;
+        }
         return message instanceof KeysRequest ? 1 : 0;
+    }
+
+    /** A short wait at the sender is left out, so that older releases read the usual forwarded write. */
+    private static boolean hasWaited(Request.Forward forward) {
+        return forward.waitedMillis() > ClientWrite.UNSEEN_MILLIS_MAX;
     }
 
     /** Whether the node drops an old message of this type (PROTOCOL rule 15). Rings and gossip are valid at any age. */
@@ -173,8 +185,16 @@ public final class MessageCodec {
             sink.varint(forward.epoch()).varint(Math.max(0, forward.startByMillis()));
             sink.int8((forward.askFirst() ? ASK_FIRST : 0)
                     | (forward.last() ? LAST : 0)
-                    | (forward.asFallback() ? AS_FALLBACK : 0));
+                    | (forward.asFallback() ? AS_FALLBACK : 0)
+                    | (hasWaited(forward) ? HAS_WAITED : 0));
             ClientWriteCodec.writeWrite(forward.write(), sink);
+            if (hasWaited(forward)) {
+                sink.varint(forward.waitedMillis());
+            }
+        } else if (request instanceof Request.Confirm confirm) {
+            sink.varint(confirm.epoch())
+                    .sized(confirm.key().bytes())
+                    .int64(confirm.forward().bits());
         }
     }
 
@@ -247,6 +267,8 @@ public final class MessageCodec {
         int timeoutMillis = source.count(Integer.MAX_VALUE);
         if (type == FORWARD) {
             return readForward(id, timeoutMillis, source);
+        } else if (type == CONFIRM) {
+            return new Request.Confirm(id, readEpoch(source), readKey(source), timeoutMillis, readId(source));
         }
         Fence fence = readFence(source);
         Key key = readKey(source);
@@ -270,7 +292,7 @@ public final class MessageCodec {
         long epoch = readEpoch(source);
         int startByMillis = source.count(Integer.MAX_VALUE);
         int flags = source.int8();
-        if (flags > (ASK_FIRST | LAST | AS_FALLBACK)) {
+        if (flags > (ASK_FIRST | LAST | AS_FALLBACK | HAS_WAITED)) {
             throw new MalformedBytesException("unknown flags of a forwarded write: " + flags);
         }
         return new Request.Forward(
@@ -281,7 +303,8 @@ public final class MessageCodec {
                 (flags & ASK_FIRST) != 0,
                 (flags & LAST) != 0,
                 (flags & AS_FALLBACK) != 0,
-                ClientWriteCodec.readWrite(source));
+                ClientWriteCodec.readWrite(source),
+                (flags & HAS_WAITED) == 0 ? 0 : source.count(Message.AGE_MILLIS_MAX));
     }
 
     private static Message readReply(int type, ByteSource source) {

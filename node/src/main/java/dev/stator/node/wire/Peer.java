@@ -4,6 +4,8 @@ import dev.stator.node.message.Gossip;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.Reply;
+import dev.stator.node.message.Request;
+import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.StoreId;
@@ -120,10 +122,9 @@ final class Peer implements DialTurns.Dialler {
 
     /** Answers a question in place of the store, whose release does not know it. */
     private void refuse(Message message) {
-        if (message instanceof PartitionRequest question) {
-            Reply refused = new Reply.Refused(question.id(), Reply.Reason.UNKNOWN_REQUEST, 0);
-            connections.loop().execute(() -> internode.refused(id, refused));
-        }
+        RequestId request = message instanceof Request ofKey ? ofKey.id() : ((PartitionRequest) message).id();
+        Reply refused = new Reply.Refused(request, Reply.Reason.UNKNOWN_REQUEST, 0);
+        connections.loop().execute(() -> internode.refused(id, refused));
     }
 
     private void dropTooLarge(Message message) {

@@ -4,14 +4,20 @@ import static dev.stator.node.http.ScriptedGateway.holding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Requester;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,7 +114,7 @@ class ClientGoneTest {
     }
 
     @Test
-    void writeOfADisconnectedClientIsApplied() throws Exception {
+    void outcomeOfAWriteIsDroppedAfterItsClientHasDisconnected() throws Exception {
         doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
         doors.gateway().hold();
         try (RawConnection leaving = doors.connect()) {
@@ -118,6 +124,60 @@ class ClientGoneTest {
         awaitNoConnection();
 
         assertThatCode(this::releaseOnLoop).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40_000})
+    void clientThatDisconnectedDuringAPauseIsNeverTakenAsWaiting(int length) throws Exception {
+        doors.gateway().hold();
+        RawConnection leaving = doors.connect();
+        leaving.send("GET /v1/store HTTP/1.1\r\nHost: cart\r\n\r\n").read();
+
+        pauseLoopAfter(() -> leaving.send("PUT /v1/keys/a HTTP/1.1\r\nHost: cart\r\nContent-Length: " + length
+                        + "\r\n\r\n" + "x".repeat(length))
+                .close());
+
+        assertThat(checkedClientOfWrite(0)).isEmpty();
+        assertThat(doors.gateway().writes().get(0).unseenMillis().orElse(Long.MAX_VALUE))
+                .isGreaterThan(ClientWrite.UNSEEN_MILLIS_MAX);
+    }
+
+    @Test
+    void resetGivesUpOnlyTheWriteOfItsStream() throws Exception {
+        doors.gateway().hold();
+        try (RawHttp2 client = doors.connectHttp2()) {
+            pauseLoopAfter(() -> {
+                client.delete(1, "/v1/keys/a");
+                client.delete(3, "/v1/keys/b");
+                client.cancel(1);
+                client.get(5, "/v1/store");
+            });
+            client.read(5);
+
+            assertThat(checkedClientOfWrite(0)).isEmpty();
+            assertThat(checkedClientOfWrite(1)).isPresent();
+        }
+    }
+
+    private interface Sending {
+        void send() throws IOException;
+    }
+
+    /** The client acts while the server's loop stands still, for longer than a write may go on unchecked. */
+    private void pauseLoopAfter(Sending client) throws Exception {
+        doors.onLoop(() -> {
+            client.send();
+            TimeUnit.MILLISECONDS.sleep(2 * ClientWrite.UNSEEN_MILLIS_MAX);
+            return true;
+        });
+    }
+
+    private OptionalLong checkedClientOfWrite(int index) throws Exception {
+        doors.gateway().awaitHeld();
+        Requester client = doors.gateway().writes().get(index).client();
+        CompletableFuture<OptionalLong> unseen = new CompletableFuture<>();
+        client.check(() -> unseen.complete(client.unseenMillis()));
+        return unseen.get(20, TimeUnit.SECONDS);
     }
 
     private void releaseOnLoop() throws Exception {

@@ -8,6 +8,7 @@ import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.NoTelemetry;
+import dev.stator.node.port.Requester;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TestAuthority;
 import dev.stator.node.tls.TlsContexts;
@@ -207,8 +208,8 @@ final class Doors {
         }
 
         @Override
-        public void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then) {
-            gateway.write(write, timeoutMillis, then);
+        public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
+            gateway.write(write, timeoutMillis, client, then);
         }
     }
 

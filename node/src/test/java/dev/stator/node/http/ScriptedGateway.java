@@ -6,6 +6,7 @@ import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Requester;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
@@ -15,6 +16,7 @@ import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -30,7 +32,7 @@ final class ScriptedGateway implements Gateway {
     record Asked(Key key, int timeoutMillis) {}
 
     /** A write as the server passed it on. */
-    record Written(ClientWrite write, int timeoutMillis) {}
+    record Written(ClientWrite write, int timeoutMillis, Requester client, OptionalLong unseenMillis) {}
 
     private final List<Asked> gets = new CopyOnWriteArrayList<>();
     private final List<KeysQuery> queries = new CopyOnWriteArrayList<>();
@@ -145,8 +147,8 @@ final class ScriptedGateway implements Gateway {
     }
 
     @Override
-    public void write(ClientWrite write, int timeoutMillis, Consumer<WriteOutcome> then) {
-        writes.add(new Written(write, timeoutMillis));
+    public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
+        writes.add(new Written(write, timeoutMillis, client, client.unseenMillis()));
         answer(() -> then.accept(wrote));
     }
 

@@ -20,6 +20,7 @@ import dev.stator.node.port.MemoryTables;
 import dev.stator.node.port.Network;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Randomness;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
@@ -464,7 +465,11 @@ public final class Story {
         }
 
         void start(ClientWrite write, Consumer<WriteOutcome> then) {
-            shard.write(write, 5_000, then);
+            start(write, Requester.LOCAL, then);
+        }
+
+        void start(ClientWrite write, Requester client, Consumer<WriteOutcome> then) {
+            shard.write(write, 5_000, client, then);
             run();
         }
 
@@ -529,7 +534,9 @@ public final class Story {
             if (message instanceof TreeRequest && !comparesTrees) {
                 return;
             }
-            if (strangers.containsKey(to)) {
+            if (strangers.containsKey(to) && message instanceof Request.Confirm question) {
+                ready.add(() -> receive(to, new Reply.Same(question.id())));
+            } else if (strangers.containsKey(to)) {
                 strangers.get(to).add((Reply) message);
             }
             Message arriving = onTheWay.apply(message);
@@ -552,7 +559,7 @@ public final class Story {
 
         private void receive(StoreId from, Message message) {
             if (message instanceof Request request) {
-                shard.receive(from, request);
+                shard.receive(from, request, monotonic());
             } else if (message instanceof PartitionRequest question) {
                 shard.receive(from, question);
             } else if (message instanceof Reply reply) {

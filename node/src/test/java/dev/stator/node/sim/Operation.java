@@ -17,6 +17,7 @@ final class Operation {
     private final long pausedBefore;
     private final @Nullable UserWrite write;
     private long ended = -1;
+    private long givenUp = Long.MAX_VALUE;
     private @Nullable ReadOutcome read;
     private @Nullable WriteOutcome outcome;
     private boolean isLost;
@@ -120,6 +121,15 @@ final class Operation {
     void end(long at, WriteOutcome how) {
         ended = at;
         outcome = how;
+    }
+
+    /** Returns when the user stopped waiting without an answer; the end of time if the user did not. */
+    long givenUp() {
+        return givenUp;
+    }
+
+    void giveUp(long at) {
+        givenUp = at;
     }
 
     void lose(long at) {

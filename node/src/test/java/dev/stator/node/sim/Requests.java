@@ -39,16 +39,17 @@ final class Requests {
         });
     }
 
-    void send(int user, UserWrite write, SimNode node, int timeoutMillis, Consumer<Operation> then) {
+    Operation send(int user, UserWrite write, SimNode node, int timeoutMillis, Consumer<Operation> then) {
         ClientWrite request = write.request();
         Operation operation = new Operation(next(), user, request.key(), node, now(), timeoutMillis, isCalm, write);
         Runnable lost = begin(operation, then);
-        node.kernel().write(request, timeoutMillis, outcome -> {
+        node.kernel().write(request, timeoutMillis, new SimConnection(cluster, operation), outcome -> {
             if (isFirst(operation)) {
                 operation.end(now(), outcome);
                 end(operation, lost, then);
             }
         });
+        return operation;
     }
 
     private int next() {

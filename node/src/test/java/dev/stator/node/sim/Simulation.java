@@ -63,6 +63,7 @@ public final class Simulation {
         this.cluster = new Cluster(swarm, scheduler, trace, history, chance.fork("cluster"));
         this.requests = new Requests(cluster);
         VersionRegistry registry = new VersionRegistry(history);
+        history.add(new AbandonedWrites(history, cluster, registry));
         history.add(registry);
         history.add(new Expiries(history, registry));
         history.add(new Returned(history, cluster, registry));

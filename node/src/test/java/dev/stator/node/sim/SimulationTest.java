@@ -31,6 +31,8 @@ class SimulationTest {
             "STALE_EPOCH",
             "NEED_WHOLE",
             "SAME_WRITE",
+            "WRITE_ABANDONED",
+            "sent Confirm",
             "READ_ERROR",
             "WRITE_ERROR",
             "SHED",

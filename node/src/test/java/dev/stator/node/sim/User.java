@@ -21,13 +21,14 @@ import java.util.Optional;
 
 /**
  * A user who sends one request after another, to any node, with the context tokens of earlier answers. After an unclear
- * outcome the user often repeats the write under its write id, and sometimes after a success, too.
+ * outcome the user often repeats the write under its write id, and sometimes after a success, too. Where faults are not gentle, the user gives up some slow writes, and goes on as after an unclear outcome.
  */
 final class User {
     private static final int TRIES_MAX = 4;
     private static final int PADDING_MAX = 60;
     private static final double DELETING_SHARE = 0.8;
     private static final double EXPIRING = 0.5;
+    private static final double IMPATIENT = 0.3;
     private static final int TTL_MILLIS_MAX = 20_000;
 
     /** The token of the last answer for a key, and the entity tag if the answer had one version. */
@@ -37,6 +38,7 @@ final class User {
     private final Requests requests;
     private final int number;
     private final Chance chance;
+    private final Chance patience;
     private final List<Key> keys;
     private final List<RequestKind> requestKinds = new ArrayList<>();
     private final ContextToken tokens;
@@ -61,6 +63,7 @@ final class User {
         this.number = number;
         this.keys = keys;
         this.chance = chance;
+        this.patience = chance.fork("patience");
         this.until = until;
         this.tokens = new ContextToken(cluster.swarm().settings.clusterId());
         weights.forEach((kind, times) -> {
@@ -151,7 +154,22 @@ final class User {
             scheduleNext();
             return;
         }
-        requests.send(number, write, chance.oneOf(up), timeout(), this::gotOutcome);
+        Operation operation = requests.send(number, write, chance.oneOf(up), timeout(), ended -> {
+            if (ended.ended() < ended.givenUp()) {
+                gotOutcome(ended);
+            }
+        });
+        if (!cluster.swarm().isGentle && patience.happens(IMPATIENT)) {
+            cluster.after(patience.between(100, 1_500) * MILLIS, () -> giveUp(operation));
+        }
+    }
+
+    private void giveUp(Operation operation) {
+        if (!operation.hasEnded()) {
+            operation.giveUp(cluster.now());
+            cluster.trace().note("give-up", operation.number(), operation.node().index(), operation);
+            gotOutcome(operation);
+        }
     }
 
     private void gotOutcome(Operation operation) {
@@ -160,7 +178,7 @@ final class User {
             Key key = operation.key();
             seen.put(key, new Seen(tokens.encode(key, written.context()), tagAfter(written)));
         } else if (write != null
-                && (operation.isLost() || operation.outcome() instanceof WriteOutcome.Indeterminate)
+                && (operation.outcome() == null || operation.outcome() instanceof WriteOutcome.Indeterminate)
                 && write.tries().size() < TRIES_MAX
                 && chance.happens(0.6)) {
             cluster.after(chance.below(500) * MILLIS, () -> send(write));

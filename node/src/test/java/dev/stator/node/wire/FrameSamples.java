@@ -122,6 +122,8 @@ final class FrameSamples {
         add("put", new Request.Forward(ID, 400, 402, 401, true, false, false, put.takenInAt(403)));
         add("create", new Request.Forward(ID, 400, 402, 401, false, true, false, create));
         add("delete", new Request.Forward(ID, 400, 402, 401, false, false, true, delete));
+        add("waited", new Request.Forward(ID, 400, 402, 401, false, false, false, delete, 403));
+        add(new Request.Confirm(ID, 400, KEY, 401, new RequestId(402)));
         add(new Reply.NotMe(ID, Reply.Reason.NOT_OWNER, 400));
         for (WriteOutcome outcome : List.of(
                 new WriteOutcome.Written(context, new WriteIdentity(-400), 4, 2, 1, 3),

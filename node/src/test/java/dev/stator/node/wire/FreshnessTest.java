@@ -17,7 +17,7 @@ final class FreshnessTest {
                     assertThat(later).extracting("timeoutMillis").isEqualTo(request.timeoutMillis() - 7);
                     assertThat(later)
                             .usingRecursiveComparison()
-                            .ignoringFields("timeoutMillis", "startByMillis")
+                            .ignoringFields("timeoutMillis", "startByMillis", "waitedMillis")
                             .isEqualTo(message);
                 } else if (message instanceof Request) {
                     assertThat(later).isNull();
@@ -36,6 +36,7 @@ final class FreshnessTest {
                 forward.id(), forward.epoch(), 500, 100, forward.askFirst(), forward.last(), false, forward.write());
 
         assertThat(Freshness.after(30, timed)).extracting("startByMillis").isEqualTo(70);
+        assertThat(Freshness.after(30, timed)).extracting("waitedMillis").isEqualTo(30);
         assertThat(Freshness.after(200, timed)).extracting("startByMillis").isEqualTo(0);
         assertThat(Freshness.after(500, timed)).isNull();
     }

@@ -115,6 +115,15 @@ final class WriteMutants {
                             "coordinator/WriteOperation",
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
                             "} else if (now.isAfter(deadline) && !mayBeApplied) {"),
+            breaking("rule 8: no abandoned write is decided", "client not checked")
+                    .foundBy(1)
+                    .in(
+                            "coordinator/WriteOperation",
+                            "} else if (!presence.isCertain()) {",
+                            "} else if (presence == null) {"),
+            breaking("rule 8: no abandoned write is forwarded", "client not checked before a forward")
+                    .foundBy(1)
+                    .in("coordinator/ForwardOperation", "if (!presence.isCertain()) {", "if (presence == null) {"),
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
                     .foundBy(4)
                     .in(
