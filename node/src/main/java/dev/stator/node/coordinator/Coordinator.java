@@ -173,11 +173,13 @@ public final class Coordinator {
         }
     }
 
-    /** Only stamps need this time. If this node's clock is off, the coordinator's counts (PROTOCOL rule 17). */
+    /** Stamps need this time. If this node's clock is off, the coordinator's counts (PROTOCOL rule 17). */
     private ClientWrite takenIn(ClientWrite request, ClusterView view) {
-        return context.settings.keepsLastOnly() && !view.isClockOff()
-                ? request.takenInAt(context.clock.wall().millis())
-                : request;
+        if (!context.settings.keepsLastOnly()) {
+            return request;
+        }
+        return request.takenInAt(
+                view.isClockOff() ? 0 : request.timeOr(context.clock.wall().millis()));
     }
 
     /**

@@ -46,7 +46,8 @@ final class AnswerWriter {
     HttpResponse response(HttpMethod method, Answer answer) {
         boolean isHead = method.equals(HttpMethod.HEAD);
         HttpResponse response = answer.isLong(isHead) ? answer.head() : answer.response(isHead);
-        response.headers().set(HttpHeaderNames.DATE, date.at(System.currentTimeMillis()));
+        long now = System.currentTimeMillis();
+        response.headers().set(HttpHeaderNames.DATE, date.at(now)).set(Headers.TIME, Long.toString(now));
         return response;
     }
 

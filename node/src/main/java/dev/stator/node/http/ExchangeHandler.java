@@ -160,7 +160,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
             gathering = null;
             current.refuse(Incoming.malformed(content.decoderResult().cause()));
         } else {
-            current.append(content.content());
+            current.append(content);
             if (content instanceof LastHttpContent) {
                 gathering = null;
             }

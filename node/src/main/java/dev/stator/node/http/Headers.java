@@ -12,6 +12,9 @@ final class Headers {
     static final AsciiString TTL = AsciiString.cached("stator-ttl");
     static final AsciiString EXPIRES = AsciiString.cached("stator-expires");
     static final AsciiString TIMEOUT = AsciiString.cached("stator-timeout");
+    static final AsciiString DEADLINE = AsciiString.cached("stator-deadline");
+    static final AsciiString TIME = AsciiString.cached("stator-time");
+    static final AsciiString IGNORED = AsciiString.cached("stator-ignored");
     static final AsciiString PREFER = AsciiString.cached("prefer");
     static final AsciiString PREFERENCE_APPLIED = AsciiString.cached("preference-applied");
     static final AsciiString LINK = AsciiString.cached("link");

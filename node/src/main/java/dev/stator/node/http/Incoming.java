@@ -2,11 +2,13 @@ package dev.stator.node.http;
 
 import dev.stator.node.port.Requester;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Arrays;
@@ -32,6 +34,7 @@ final class Incoming {
     private final int bytesMax;
     private final long announced;
     private boolean isWaiting;
+    private boolean hasTrailers;
     private long waitsSince;
     private byte[] body = NO_BODY;
     private int length;
@@ -122,7 +125,10 @@ final class Incoming {
     }
 
     /** Appends bytes to the body; a refused request only counts them. */
-    void append(ByteBuf bytes) {
+    void append(HttpContent content) {
+        hasTrailers = content instanceof LastHttpContent last
+                && !last.trailingHeaders().isEmpty();
+        ByteBuf bytes = content.content();
         int more = bytes.readableBytes();
         if (problem == null && more > 0) {
             if (more > bytesMax - length) {
@@ -170,6 +176,14 @@ final class Incoming {
         budget.give(body.length);
         body = NO_BODY;
         length = 0;
+    }
+
+    boolean hasBody() {
+        return length > 0;
+    }
+
+    boolean hasTrailers() {
+        return hasTrailers;
     }
 
     byte[] body() {

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,9 +70,17 @@ final class KeyLines {
         }
     }
 
+    /** Also escapes the line breaks of Unicode, which JSON allows, and at which some readers cut lines. */
     private void quoted(String content) {
         text.append('"');
+        int from = text.length();
         JsonStringEncoder.getInstance().quoteAsString(content, text);
+        for (int i = from; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == 0x85 || c == 0x2028 || c == 0x2029) {
+                text.replace(i, i + 1, "\\u" + HexFormat.of().toHexDigits(c));
+            }
+        }
         text.append('"');
     }
 

@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -96,9 +97,13 @@ final class KeyResource {
         requireNoVersion(target);
         Optional<CausalContext> context = RequestOptions.context(headers, tokens, target.key());
         Condition condition = Preconditions.ofWrite(headers);
-        requireWholeValue(headers);
-        String storedType = storedType(headers);
-        ClientWrite write = ClientWrite.put(target.key(), storedType, body, writeId(headers), context, condition);
+        requireNoEncoding(headers);
+        Checksums.verify(headers, body);
+        long now = System.currentTimeMillis();
+        OptionalLong expires = RequestOptions.expires(headers, now);
+        String storedType = storedType(headers, expires.isPresent());
+        ClientWrite put = ClientWrite.put(target.key(), storedType, body, writeId(headers), context, condition);
+        ClientWrite write = expires.isPresent() ? put.expiringAt(expires.getAsLong(), now) : put;
         boolean showsValue = RequestOptions.prefersRepresentation(headers);
         if (showsValue) {
             RequestOptions.requireAccept(headers); // refuses a bad header before the write
@@ -173,11 +178,7 @@ final class KeyResource {
         }
     }
 
-    /** Refuses headers that the node does not store with the value. */
-    private static void requireWholeValue(HttpHeaders headers) throws Refused {
-        if (headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw Refused.badRequest("a put writes the whole value and allows no Content-Range (RFC 9110 §14.5)");
-        }
+    private static void requireNoEncoding(HttpHeaders headers) throws Refused {
         String coding = RequestOptions.only(headers, HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding.strip())) {
             throw new Refused(Problem.of(
@@ -189,14 +190,15 @@ final class KeyResource {
     }
 
     /** The content type, with the lifetime of a version that is to expire. */
-    private static String storedType(HttpHeaders headers) throws Refused {
+    private static String storedType(HttpHeaders headers, boolean hasEnd) throws Refused {
         long ttl = RequestOptions.ttlMillis(headers);
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
         String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
-        int lengthMax = CONTENT_TYPE_MAX - (ttl == 0 ? 0 : TtlParameter.LENGTH_MAX);
+        boolean staysForEver = ttl == 0 && !hasEnd;
+        int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : TtlParameter.LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
             throw Refused.badRequest("Content-Type must have at most " + lengthMax + " ASCII characters"
-                    + (ttl == 0 ? "" : " with Stator-Ttl"));
+                    + (staysForEver ? "" : " with Stator-Ttl or Stator-Expires"));
         }
         if (type.toLowerCase(Locale.ROOT).contains(TtlParameter.NAME)) {
             throw Refused.badRequest("Content-Type must not contain '" + TtlParameter.NAME
@@ -269,7 +271,7 @@ final class KeyResource {
         return written.context().writes().stream()
                 .filter(known -> ttl != 0 && known.identity().equals(written.identity()))
                 .findFirst()
-                .map(known -> Representation.expires(known.time() + ttl));
+                .map(known -> Representation.expires(write.timeOr(known.time()) + ttl));
     }
 
     private static String writeHeader(WriteOutcome.Written written) {
@@ -314,8 +316,11 @@ final class KeyResource {
     }
 
     static Problem late() {
-        return Problem.of(503, "late", "the timeout ended before the node could start the request")
-                .retryAfterSeconds(1);
+        return late("the timeout or the deadline ended before the node could start the request");
+    }
+
+    static Problem late(String detail) {
+        return Problem.of(503, "late", detail).retryAfterSeconds(1);
     }
 
     private void observe(Telemetry.Operation operation, Telemetry.Ending ending, long started) {

@@ -93,7 +93,7 @@ final class Preconditions {
         List<String> tags = new ArrayList<>();
         for (String value : values) {
             String rest = value.strip();
-            if (rest.equals("*")) {
+            if (rest.equals("*") || rest.equals("\"*\"") || rest.equals("W/\"*\"")) { // some libraries quote each tag
                 if (values.size() > 1) {
                     throw Refused.badRequest(header + " is either * or a list");
                 }
@@ -111,6 +111,9 @@ final class Preconditions {
                     throw Refused.badRequest(header + " must be * or a list of quoted ETags, not '" + value + "'");
                 }
                 String tag = quoted.substring(1, end);
+                if (tag.equals("*")) {
+                    throw Refused.badRequest(header + " is either * or a list");
+                }
                 tags.add(isWeak && !weakIsEnough ? "W/" + tag : tag);
                 rest = quoted.substring(end + 1).strip();
                 if (!rest.isEmpty() && !rest.startsWith(",")) {

@@ -6,8 +6,10 @@ import dev.stator.node.version.MalformedBytesException;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,40 @@ final class RequestOptions {
             throw Refused.badRequest("Stator-Ttl must be from 1s to 3650d (ten years), not '" + text + "'");
         }
         return millis;
+    }
+
+    /** Parses {@code Stator-Deadline}, and refuses a request that comes after it. */
+    static OptionalLong deadline(HttpHeaders headers) throws Refused {
+        String text = only(headers, Headers.DEADLINE);
+        if (text == null) {
+            return OptionalLong.empty();
+        }
+        long deadline = TimeText.parse("Stator-Deadline", text.strip());
+        long now = System.currentTimeMillis();
+        if (deadline <= now) {
+            throw new Refused(KeyResource.late("Stator-Deadline has passed: " + byTheClock(deadline, now)));
+        }
+        return OptionalLong.of(deadline);
+    }
+
+    /** Parses {@code Stator-Expires}; empty without the header. */
+    static OptionalLong expires(HttpHeaders headers, long now) throws Refused {
+        String text = only(headers, Headers.EXPIRES);
+        if (text == null) {
+            return OptionalLong.empty();
+        }
+        if (headers.contains(Headers.TTL)) {
+            throw Refused.badRequest("Stator-Ttl and Stator-Expires cannot both be given");
+        }
+        long expires = TimeText.parse("Stator-Expires", text.strip());
+        if (expires <= now || expires - now > TTL_MAX_MILLIS) {
+            throw Refused.badRequest("Stator-Expires must be within the next 3650 days: " + byTheClock(expires, now));
+        }
+        return OptionalLong.of(expires);
+    }
+
+    private static String byTheClock(long given, long now) {
+        return "it names " + Instant.ofEpochMilli(given) + ", and the node's clock shows " + Instant.ofEpochMilli(now);
     }
 
     private static long millis(Matcher duration) {

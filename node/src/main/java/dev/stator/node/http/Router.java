@@ -1,9 +1,11 @@
 package dev.stator.node.http;
 
+import dev.stator.node.port.Requester;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Passes a request to the resource of its target, or refuses it. Any thread. */
@@ -21,22 +23,43 @@ final class Router implements Resources {
     @Override
     public void handle(Incoming request, Consumer<Answer> then) {
         HttpMethod method = request.head().method();
-        HttpHeaders headers = request.head().headers();
         try {
             Target target = targetOf(method, request.head().uri());
-            if (target instanceof Target.OfKey key) {
-                handleKey(key, request, then);
-            } else if (target instanceof Target.OfKeys ofKeys) {
-                Preconditions.requireNone(headers);
-                Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
-                list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
-            } else {
-                Preconditions.requireNone(headers);
-                then.accept(read(target));
-            }
+            String ignored = UnusedInput.of(request);
+            route(
+                    target,
+                    request,
+                    ignored.isEmpty() ? then : answer -> then.accept(answer.header(Headers.IGNORED, ignored)));
         } catch (Refused e) {
             then.accept(refusal(method, e.problem()));
         }
+    }
+
+    private void route(Target target, Incoming request, Consumer<Answer> then) throws Refused {
+        HttpMethod method = request.head().method();
+        HttpHeaders headers = request.head().headers();
+        OptionalLong deadline = RequestOptions.deadline(headers);
+        if (target instanceof Target.OfKey key) {
+            int timeout = timeoutMillis(headers, request.waitedMillis());
+            if (isRead(method)) {
+                keys.get(key, headers, timeout, then);
+            } else if (method.equals(HttpMethod.PUT)) {
+                keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
+            } else {
+                keys.delete(key, headers, timeout, client(request, deadline), then);
+            }
+        } else if (target instanceof Target.OfKeys ofKeys) {
+            Preconditions.requireNone(headers);
+            Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
+            list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
+        } else {
+            Preconditions.requireNone(headers);
+            then.accept(read(target));
+        }
+    }
+
+    private static Requester client(Incoming request, OptionalLong deadline) {
+        return deadline.isEmpty() ? request.client() : new DeadlineClient(request.client(), deadline.getAsLong());
     }
 
     private Answer read(Target target) throws Refused {
@@ -71,19 +94,6 @@ final class Router implements Resources {
         return target;
     }
 
-    private void handleKey(Target.OfKey target, Incoming request, Consumer<Answer> then) throws Refused {
-        HttpMethod method = request.head().method();
-        HttpHeaders headers = request.head().headers();
-        int timeout = timeoutMillis(headers, request.waitedMillis());
-        if (isRead(method)) {
-            keys.get(target, headers, timeout, then);
-        } else if (method.equals(HttpMethod.PUT)) {
-            keys.put(target, headers, request.body(), timeout, request.client(), then);
-        } else {
-            keys.delete(target, headers, timeout, request.client(), then);
-        }
-    }
-
     private static int timeoutMillis(HttpHeaders headers, int waitedMillis) throws Refused {
         int timeout = RequestOptions.timeoutMillis(headers) - waitedMillis;
         if (timeout <= 0) {
@@ -96,7 +106,7 @@ final class Router implements Resources {
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }
 
-    private static boolean isWrite(HttpMethod method) {
+    static boolean isWrite(HttpMethod method) {
         return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.DELETE);
     }
 

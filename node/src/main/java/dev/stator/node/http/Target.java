@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The target of a request. A key is the rest of the path, percent-decoded once: slashes, dots and pluses in it are
  * ordinary bytes of the key. Proxies may rewrite a path, so a key may also be the query parameter {@code key}, which
- * none of them touches.
+ * none of them touches. In a query a plus is a space, as HTTP libraries write it.
  */
 sealed interface Target {
     /**
@@ -116,10 +117,11 @@ sealed interface Target {
 
     private static boolean flag(Map<String, String> parameters, String name) throws Refused {
         String value = parameters.getOrDefault(name, "false");
-        if (!value.equals("true") && !value.equals("false")) {
-            throw Refused.badRequest(name + " must be true or false, not '" + value + "'");
-        }
-        return value.equals("true");
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw Refused.badRequest(name + " must be true or false, not '" + value + "'");
+        };
     }
 
     private static String originForm(String uri) {
@@ -180,17 +182,13 @@ sealed interface Target {
         for (String pair : query.split("&", -1)) {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
-            if (name.isEmpty()) {
+            if (pair.isEmpty()) {
                 continue;
             }
             if (!List.of(known).contains(name)) {
                 throw Refused.badRequest("unknown query parameter '" + name + "'");
             }
-            if (pair.indexOf('+') >= 0) {
-                throw Refused.badRequest(
-                        "a + in the query may mean a plus or a space: write %2B or %20 in '" + name + "'");
-            }
-            byte[] decoded = percentDecoded(pair, equals < 0 ? pair.length() : equals + 1, "query");
+            byte[] decoded = percentDecoded(pair.replace('+', ' '), equals < 0 ? pair.length() : equals + 1, "query");
             if (parameters.put(name, new String(decoded, StandardCharsets.ISO_8859_1)) != null) {
                 throw Refused.badRequest("the query parameter '" + name + "' is given more than once");
             }

@@ -2,6 +2,7 @@ package dev.stator.node.message;
 
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.TtlParameter;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.Optional;
 /**
  * A user's put or delete. A delete has the kind TOMBSTONE, no bytes and no type.
  *
- * @param contentType with a {@link dev.stator.node.version.TtlParameter} if the version is to expire
+ * @param contentType with a {@link TtlParameter} if the version is to expire
  * @param context what the user has seen; empty for a plain write, which replaces all that was acknowledged (PROTOCOL
  *     §1)
  * @param identity made from the user's writeId or a random one
@@ -68,6 +69,16 @@ public record ClientWrite(
         return new ClientWrite(key, kind, contentType, bytes, contentHash, identity, context, condition, millis);
     }
 
+    /**
+     * The same put, whose version expires at a given time. Versions keep a lifetime, which differs from one attempt to the
+     * next, so the identity is made from the time instead.
+     */
+    public ClientWrite expiringAt(long expires, long now) {
+        String storedType = TtlParameter.added(contentType, expires - now);
+        WriteIdentity withEnd = WriteIdentity.of(identity + "@" + expires, kind, contentHash, contentType);
+        return new ClientWrite(key, kind, storedType, bytes, contentHash, withEnd, context, condition, now);
+    }
+
     /** The same delete, which leaves a tombstone also where the key never was, and replaces nothing. */
     public ClientWrite leavingTombstone() {
         Optional<CausalContext> nothing = Optional.of(CausalContext.OF_NO_VERSION);
@@ -88,7 +99,12 @@ public record ClientWrite(
         return isDelete() && context.orElse(CausalContext.EMPTY).equals(CausalContext.EMPTY);
     }
 
+    /** The time of the version, from which its lifetime counts: when the write was taken in, if that is known. */
+    public long timeOr(long decided) {
+        return takenIn != 0 ? takenIn : decided;
+    }
+
     public Sibling sibling(long time) {
-        return new Sibling(kind, identity, time, contentType, contentHash, bytes.length, bytes);
+        return new Sibling(kind, identity, timeOr(time), contentType, contentHash, bytes.length, bytes);
     }
 }

@@ -60,6 +60,25 @@ class KeyListTest extends BothVersions {
     }
 
     @Test
+    void queryIsReadAsHttpLibrariesWriteIt() throws Exception {
+        send("GET", "/v1/keys?prefix=New+York%2F%2B&values=True");
+
+        assertThat(doors.gateway().queries())
+                .containsExactly(new KeysQuery(Optional.of(Key.of("New York/+")), KeysQuery.Place.FIRST, 1_000, true));
+    }
+
+    @Test
+    void lineBreaksOfUnicodeAreEscaped() throws Exception {
+        String name = "a\u2028\u2029\u0085b";
+        doors.gateway().lists(lastPage(key(Key.of(name), ScriptedGateway.holding("milk", "text/plain"))));
+
+        HttpResponse<String> answer = send("GET", "/v1/keys");
+
+        assertThat(answer.body()).isASCII();
+        assertThat(json(answer).get("key").asText()).isEqualTo(name);
+    }
+
+    @Test
     void slashBeforeTheQueryChangesNothing() throws Exception {
         doors.gateway().lists(lastPage());
 
@@ -129,7 +148,7 @@ class KeyListTest extends BothVersions {
         "limit=ten, limit must be a number from 1 on",
         "limit=1&limit=2, given more than once",
         "values=yes, values must be true or false",
-        "prefix=a+b, write %2B or %20",
+        "=a, unknown query parameter",
         "after=, the cursor is cut short",
         "after=x%21, the cursor is not base64url",
         "start=a, unknown query parameter 'start'"

@@ -54,6 +54,7 @@ class PathTableTest extends BothVersions {
         "key=a%2F%2E%2E%2Fb, a/../b",
         "key=%2F, /",
         "key=a%3Db%26c%2Bd, a=b&c+d",
+        "key=a+b, a b",
         "version=x&key=a%2525, a%25"
     })
     void keyMayStandInTheQueryWhichNoProxyRewrites(String query, String key) throws Exception {
@@ -86,7 +87,7 @@ class PathTableTest extends BothVersions {
     void keyInTheQueryIsRefusedAsInThePath() throws Exception {
         for (String method : List.of("GET", "PUT", "DELETE")) {
             assertProblem(send(method, "/v1/keys?key=" + "k".repeat(1025)), 414, method);
-            for (String query : List.of("key", "key=", "key=a&key=b", "key=a&prefix=a", "key=a+b")) {
+            for (String query : List.of("key", "key=", "key=a&key=b", "key=a&prefix=a")) {
                 assertProblem(send(method, "/v1/keys?" + query), 400, method);
             }
         }

@@ -397,7 +397,7 @@ class ReadTableTest extends BothVersions {
             assertThat(head.headers().map())
                     .containsKey("date")
                     .usingRecursiveComparison()
-                    .ignoringFields("date")
+                    .ignoringFields("date", "stator-time")
                     .isEqualTo(whole.headers().map());
         }
     }

@@ -1,0 +1,78 @@
+package dev.stator.node.http;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Finds the parts of a request that ask for something which the node does not do. A write is refused if it might
+ * otherwise do something else than was meant. All other requests are served, and {@code Stator-Ignored} names the parts.
+ * Headers that are meant for proxies, such as those of logins and traces, are none of the node's concern.
+ */
+final class UnusedInput {
+    private static final int NAMES_CHARS_MAX = 100;
+    static final int HEADER_BYTES_MAX = NAMES_CHARS_MAX + 50;
+
+    private UnusedInput() {}
+
+    /** The value of {@code Stator-Ignored}; empty if the node heeds the whole request. */
+    static String of(Incoming request) throws Refused {
+        HttpMethod method = request.head().method();
+        Set<String> names = new TreeSet<>();
+        Iterator<Map.Entry<CharSequence, CharSequence>> headers =
+                request.head().headers().iteratorCharSequence();
+        while (headers.hasNext()) {
+            Map.Entry<CharSequence, CharSequence> header = headers.next();
+            String name = header.getKey().toString().toLowerCase(Locale.ROOT);
+            if (isIgnored(method, name, header.getValue())) {
+                names.add(name);
+            }
+        }
+        if (request.hasBody() && !method.equals(HttpMethod.PUT)) {
+            names.add("body");
+        }
+        if (request.hasTrailers()) {
+            names.add("trailers");
+        }
+        String all = names.isEmpty() ? "" : String.join(", ", names);
+        return all.length() > NAMES_CHARS_MAX ? all.substring(0, NAMES_CHARS_MAX) + "..." : all;
+    }
+
+    private static boolean isIgnored(HttpMethod method, String name, CharSequence value) throws Refused {
+        boolean isPut = method.equals(HttpMethod.PUT);
+        return switch (name) {
+            case "stator-timeout", "stator-deadline" -> false;
+            case "stator-context", "stator-write-id", "stator-retry" -> !Router.isWrite(method);
+            case "stator-ttl", "stator-expires", "content-md5" -> !isPut;
+            case "content-digest", "repr-digest", "digest" ->
+                !isPut || Checksums.knownIn(value.toString()).isEmpty();
+            // a program that copies a key may send all headers of the answer back
+            case "stator-siblings", "stator-write", "stator-time", "stator-ignored", "last-modified" -> true;
+            case "if-modified-since", "if-unmodified-since", "if-range" -> true;
+            case "expires", "ttl", "x-ttl", "idempotency-key", "content-language", "content-disposition" -> true;
+            case "range", "content-range" ->
+                onlyOnReads(
+                        method,
+                        "a write concerns the whole value and allows no Range or Content-Range (RFC 9110 §14.5)");
+            case "x-http-method-override" ->
+                !method.name().equalsIgnoreCase(value.toString())
+                        && onlyOnReads(method, "X-HTTP-Method-Override is not supported: send the method itself");
+            default ->
+                (name.startsWith("stator") || name.startsWith("x-stator"))
+                        && onlyOnReads(
+                                method,
+                                "unknown header '" + name + "': a write takes Stator-Context, Stator-Write-Id, "
+                                        + "Stator-Retry, Stator-Ttl, Stator-Expires, Stator-Timeout and Stator-Deadline");
+        };
+    }
+
+    private static boolean onlyOnReads(HttpMethod method, String refusal) throws Refused {
+        if (Router.isWrite(method)) {
+            throw Refused.badRequest(refusal);
+        }
+        return true;
+    }
+}
