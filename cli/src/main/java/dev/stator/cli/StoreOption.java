@@ -48,7 +48,7 @@ final class StoreOption {
     /** Opens a client, which the caller closes. */
     static StatorClient open(ClientConfig config) throws Failure {
         try {
-            return StatorClient.open(config);
+            return StatorClient.openWithCallbacksOnLoop(config);
         } catch (IllegalArgumentException e) { // the CA file holds no certificate
             throw new Failure(e.getMessage() + "; --ca FILE names the authority of the store's certificates", e);
         }

@@ -24,6 +24,10 @@ public record Address(String host, int port) {
         if (!"https".equals(uri.getScheme()) || host == null) {
             throw new IllegalArgumentException("no address of a node: '" + text + "' (https://host:port is one)");
         }
+        if (!uri.getPath().matches("/*|/v1(/.*)?")) { // behind a proxy, the root may lead to another store
+            throw new IllegalArgumentException(
+                    "the client sends requests to /v1, and cannot use the path of '" + text + "'");
+        }
         return new Address(host, uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort());
     }
 

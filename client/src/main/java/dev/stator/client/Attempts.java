@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  *   <li>An answer other than 429 and 5xx is final, and so is 507: another node would answer the same.
  *   <li>There is no attempt after the deadline.
  *   <li>After a failed connection, the next node is tried at once, until all nodes were tried; then after a pause. The
- *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection.
+ *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection, and so does one that finds the attempt's deadline passed.
  *   <li>After 503, 504 or no answer, the next attempt follows after a pause, if the {@link RetryBudget} allows it.
  * </ol>
  *
@@ -69,6 +69,11 @@ final class Attempts {
         return made + 1 < ATTEMPTS_MAX && now < deadline && budget.spend();
     }
 
+    /** Returns whether no other attempt could replace one that begins now. */
+    boolean isLastChance() {
+        return made + 1 >= ATTEMPTS_MAX || budget.isUsedUp();
+    }
+
     Verdict after(Attempt attempt, long now) {
         made++;
         if (attempt instanceof Attempt.Answered answered) {
@@ -99,7 +104,7 @@ final class Attempts {
         if (status == 507 || made >= ATTEMPTS_MAX) {
             return giveUp(status, reason);
         }
-        if (ProblemReader.saysNotReady(answer)) {
+        if (ProblemReader.saysNotReady(answer) || ProblemReader.saysLate(answer)) {
             return elsewhere(status, reason, now);
         }
         long delay = nextPause();

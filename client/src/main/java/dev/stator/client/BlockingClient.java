@@ -1,14 +1,12 @@
 package dev.stator.client;
 
 import dev.stator.ring.Key;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 /**
- * A {@link StatorClient} whose methods block until the answer is there. An interrupt ends the wait, not the operation.
+ * A {@link StatorClient} whose methods block until the answer is there. An interrupt gives up the operation.
  */
 public final class BlockingClient {
     private final StatorClient client;
@@ -18,19 +16,19 @@ public final class BlockingClient {
     }
 
     public ReadResult get(Key key) throws InterruptedException {
-        return await(client.get(key));
+        return client.await(Query.get(key), Results::ofRead);
     }
 
     public WriteResult put(Key key, byte[] value) throws InterruptedException {
-        return await(client.put(key, value));
+        return put(key, value, WriteOptions.PLAIN);
     }
 
     public WriteResult put(Key key, byte[] value, WriteOptions options) throws InterruptedException {
-        return await(client.put(key, value, options));
+        return client.await(client.write(HttpMethod.PUT, key, options, value), Results::ofWrite);
     }
 
     public WriteResult delete(Key key, WriteOptions options) throws InterruptedException {
-        return await(client.delete(key, options));
+        return client.await(client.write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
     }
 
     /** Lists all keys, or those that begin with {@code prefix}. See {@link #keys(Optional, boolean)}. */
@@ -49,14 +47,6 @@ public final class BlockingClient {
     }
 
     public StatorClient.Fetched fetch(String path) throws InterruptedException {
-        return await(client.fetch(path));
-    }
-
-    private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException | CancellationException e) {
-            throw new IllegalStateException("the client failed, or was closed before the answer came", e);
-        }
+        return client.await(Query.get(path), Results::ofFetch);
     }
 }

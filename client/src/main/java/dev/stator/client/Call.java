@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * connection, sends the request and waits for the answer. All methods run on one loop.
  *
  * <p>One timer runs: first for the time of one attempt, then, if the attempt continues, until shortly after the
- * deadline.
+ * deadline. A write tells the node when that timer is due, since a proxy may hide that the client has given up.
  */
 final class Call implements NodeConnections.Waiter, Exchange.Listener {
     /** The default timeout of a node. The client sends a header only for another one. */
@@ -41,6 +41,8 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     private String path;
     private NodeConnections.@Nullable Connection connection;
     private @Nullable Future<?> timer;
+    private long timerDue;
+    private volatile boolean isDone;
 
     /** @param done called once, on the loop, with {@link Verdict.Take} or {@link Verdict.GiveUp} */
     Call(
@@ -63,7 +65,32 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     }
 
     void run() {
-        attempt();
+        if (nodes.isClosed()) {
+            abort(Nodes.CLOSED);
+        } else {
+            nodes.calls().add(this);
+            attempt();
+        }
+    }
+
+    /** Any thread. */
+    boolean isDone() {
+        return isDone;
+    }
+
+    /** Ends the call at once, unless it has ended. A node drops a write that it has not decided yet. */
+    void abort(String reason) {
+        if (isDone) {
+            return;
+        }
+        stopTimer();
+        NodeConnections.Connection used = connection;
+        if (used == null) {
+            nodes.to(node).forget(this);
+        } else {
+            used.exchange().abandon(used.context());
+        }
+        end(new Verdict.GiveUp(0, reason, used != null || attempts.mayBeApplied()));
     }
 
     private void tryAgain() {
@@ -74,7 +101,9 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     private void attempt() {
         tried.add(node);
         path = query.path();
-        wakeAfter(Math.min(Attempts.lastWait(remaining()), Attempts.patience(timeoutNanos)));
+        long lastWait = Attempts.lastWait(remaining());
+        boolean needsAllTime = isWrite() && attempts.isLastChance(); // a deadline that is sent cannot be extended
+        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, Attempts.patience(timeoutNanos)));
         nodes.to(node).acquire(this);
     }
 
@@ -92,6 +121,7 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
 
     @Override
     public void answered(Answer answer, boolean isReusable) {
+        nodes.clocks().heard(node, answer.header("stator-time"), System.nanoTime());
         NodeConnections.Connection used = connection;
         connection = null;
         if (used != null && isReusable) {
@@ -113,26 +143,34 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     }
 
     private void decide(Attempt attempt) {
+        if (isDone) {
+            return; // a callback of another call has aborted this one
+        }
+        stopTimer();
+        Verdict verdict = attempts.after(attempt, System.nanoTime());
+        if (verdict instanceof Verdict.TryAgain again) {
+            timer = loop.schedule(this::tryAgain, again.delayNanos(), TimeUnit.NANOSECONDS);
+        } else {
+            end(verdict);
+        }
+    }
+
+    private void end(Verdict verdict) {
+        isDone = true;
+        nodes.calls().remove(this);
+        done.accept(verdict);
+    }
+
+    private void stopTimer() {
         Future<?> running = timer;
         if (running != null) {
             running.cancel(false);
             timer = null;
         }
-        Verdict verdict = attempts.after(attempt, System.nanoTime());
-        if (verdict instanceof Verdict.TryAgain && nodes.isClosed()) {
-            done.accept(attempts.giveUp(0, "the client was closed"));
-        } else if (verdict instanceof Verdict.TryAgain again) {
-            if (again.delayNanos() == 0) {
-                loop.execute(this::tryAgain); // a direct call would deepen the stack with each attempt
-            } else {
-                loop.schedule(this::tryAgain, again.delayNanos(), TimeUnit.NANOSECONDS);
-            }
-        } else {
-            done.accept(verdict);
-        }
     }
 
     private void wakeAfter(long nanos) {
+        timerDue = System.nanoTime() + nanos;
         timer = loop.schedule(this::waitedLong, nanos, TimeUnit.NANOSECONDS);
     }
 
@@ -161,6 +199,10 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
         decide(new Attempt.Slow(node + ": " + reason));
     }
 
+    private boolean isWrite() {
+        return query.method() != HttpMethod.GET;
+    }
+
     private long remaining() {
         return Math.max(0, timeoutNanos - (System.nanoTime() - start));
     }
@@ -179,6 +221,11 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
         }
         if (query.method() == HttpMethod.DELETE && attempts.mayBeApplied()) {
             headers.set("stator-retry", true);
+        }
+        if (isWrite()) {
+            nodes.clocks()
+                    .millisAt(node, timerDue)
+                    .ifPresent(millis -> headers.set("stator-deadline", Long.toString(millis)));
         }
         if (timeoutNanos != NODE_TIMEOUT_NANOS || tried.size() > 1) {
             headers.set("stator-timeout", Math.max(1, remaining() / 1_000_000) + "ms");

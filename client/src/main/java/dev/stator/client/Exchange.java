@@ -1,6 +1,7 @@
 package dev.stator.client;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
@@ -10,6 +11,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.util.Arrays;
@@ -48,10 +50,18 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
         });
     }
 
-    /** Gives up the pending request. The connection is closed, since HTTP/1.1 has no other way to cancel a request. */
+    /**
+     * Gives up the pending request, which HTTP/1.1 can only do with its connection. The connection is reset: an orderly
+     * close would send the rest of the request first, and the node would learn late that no client waits.
+     */
     void abandon(ChannelHandlerContext connection) {
         listener = null;
-        close(connection);
+        if (connection.channel().isActive()) {
+            connection.channel().config().setOption(ChannelOption.SO_LINGER, 0);
+            close(connection
+                    .pipeline()
+                    .context(SslHandler.class)); // bypasses TLS, which would wait for its last record
+        }
     }
 
     @Override

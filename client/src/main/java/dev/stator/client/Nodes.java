@@ -2,7 +2,10 @@ package dev.stator.client;
 
 import io.netty.channel.EventLoop;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,6 +13,8 @@ import java.util.concurrent.TimeUnit;
  * background until a TLS handshake succeeds, so that no request is spent on finding out. All methods run on one loop.
  */
 final class Nodes {
+    static final String CLOSED = "the client was closed";
+
     private static final long PROBE_MILLIS_MIN = 50;
     private static final long PROBE_MILLIS_MAX = 1_000;
 
@@ -18,6 +23,8 @@ final class Nodes {
     private final Connecting.Means means;
     private final int connectionsPerNode;
     private final Map<Address, NodeConnections> connections = new HashMap<>();
+    private final NodeClocks clocks = new NodeClocks();
+    private final Set<Call> calls = new HashSet<>();
     private boolean isClosed;
 
     Nodes(Routing routing, Connecting.Means means, int connectionsPerNode) {
@@ -29,6 +36,15 @@ final class Nodes {
 
     Routing routing() {
         return routing;
+    }
+
+    /** The calls under way, which {@link #close} aborts. */
+    Set<Call> calls() {
+        return calls;
+    }
+
+    NodeClocks clocks() {
+        return clocks;
     }
 
     NodeConnections to(Address node) {
@@ -53,6 +69,7 @@ final class Nodes {
     /** Takes over a ring, and closes connections to nodes that are no longer members. */
     void adopt(RingView ring) {
         routing.adopt(ring);
+        clocks.retain(routing.nodes());
         connections.entrySet().removeIf(entry -> {
             boolean isGone = !routing.nodes().contains(entry.getKey());
             if (isGone) {
@@ -68,6 +85,7 @@ final class Nodes {
 
     void close() {
         isClosed = true;
+        List.copyOf(calls).forEach(call -> call.abort(CLOSED));
         connections.values().forEach(NodeConnections::close);
     }
 

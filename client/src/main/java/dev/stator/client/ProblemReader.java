@@ -46,6 +46,10 @@ final class ProblemReader {
                 || problem.path("detail").asText().equals("unknown query parameter 'key'");
     }
 
+    static boolean saysLate(Answer answer) {
+        return parse(answer).path("type").asText().endsWith("/late");
+    }
+
     static boolean saysDeleted(Answer answer) {
         return answer.body().length > 0 && parse(answer).path("deleted").asBoolean();
     }

@@ -3,6 +3,7 @@ package dev.stator.client;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,18 @@ import java.util.Optional;
 record Query(Optional<Key> key, HttpMethod method, String path, List<String> headers, byte[] body) {
     static final byte[] NO_BODY = {};
 
+    Query {
+        Objects.requireNonNull(body, "the value is null");
+    }
+
+    static Query get(Key key) {
+        return new Query(Optional.of(key), HttpMethod.GET, KeyPath.target(key), List.of(), NO_BODY);
+    }
+
     static Query get(String path) {
+        if (path.chars().anyMatch(c -> c <= ' ')) {
+            throw new IllegalArgumentException("spaces and control characters must be percent-encoded: '" + path + "'");
+        }
         return new Query(Optional.empty(), HttpMethod.GET, path, List.of("accept", "application/json"), NO_BODY);
     }
 }

@@ -18,9 +18,13 @@ final class RetryBudget {
         tenths = Math.min(TENTHS_MAX, tenths + 1);
     }
 
+    boolean isUsedUp() {
+        return tenths < PRICE;
+    }
+
     /** Takes one attempt from the budget; returns false if the budget is used up. */
     boolean spend() {
-        if (tenths < PRICE) {
+        if (isUsedUp()) {
             return false;
         }
         tenths -= PRICE;

@@ -19,21 +19,24 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
- * A client of one store. Any thread may call its methods. All connections share one event loop, on which the futures
- * complete; functions attached to a future must not block. No future completes exceptionally while the client is open.
- * {@link #blocking} returns a client whose methods block.
+ * A client of one store. Any thread may call its methods. Failures of the store are results, not exceptions. Functions attached to a future may block: they run one after
+ * another on a thread of their own, and on further threads once they have waited for 100 ms. To cancel a future, or
+ * to complete it otherwise, gives up its operation. {@link #blocking} returns a client whose methods block.
  *
  * <p>Each key goes to its first owner that is up ({@link Routing}). Failed requests are retried ({@link Attempts}): a
  * write keeps its write id over all attempts, so that nodes recognise a repeated one.
@@ -52,13 +55,18 @@ public final class StatorClient implements AutoCloseable {
     private final String writeIdPrefix;
     private final AtomicLong writes = new AtomicLong();
     private final CompletableFuture<Boolean> ringKnown = new CompletableFuture<>();
+    private final CallbackThreads callbackThreads;
+    private final Executor callbacks;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private StatorClient(ClientConfig config, SslContext tls, HostNames.Lookup lookup, long seed) {
+    private StatorClient(ClientConfig config, SslContext tls, HostNames.Lookup lookup, long seed, boolean mayBlock) {
         this.config = config;
         this.random = new SplittableRandom(seed);
         this.writeIdPrefix = HexFormat.of().toHexDigits(new SplittableRandom(~seed).nextLong()) + "-";
         this.group = group();
         this.loop = group.next();
+        this.callbackThreads = new CallbackThreads(loop);
+        this.callbacks = mayBlock ? callbackThreads : Runnable::run;
         this.names = new HostNames(lookup, loop);
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
@@ -86,8 +94,20 @@ public final class StatorClient implements AutoCloseable {
         return open(config, InetAddress::getAllByName);
     }
 
+    /**
+     * Opens a client whose futures complete on its event loop, which saves a change of threads for each result. Functions
+     * attached to them must not block, since all requests and timeouts wait for them.
+     */
+    public static StatorClient openWithCallbacksOnLoop(ClientConfig config) {
+        return open(config, InetAddress::getAllByName, false);
+    }
+
     static StatorClient open(ClientConfig config, HostNames.Lookup lookup) {
-        StatorClient client = new StatorClient(config, tls(config), lookup, new SecureRandom().nextLong());
+        return open(config, lookup, true);
+    }
+
+    private static StatorClient open(ClientConfig config, HostNames.Lookup lookup, boolean mayBlock) {
+        StatorClient client = new StatorClient(config, tls(config), lookup, new SecureRandom().nextLong(), mayBlock);
         if (config.isRingAware()) {
             client.loop.execute(client::refreshRing);
         } else {
@@ -109,14 +129,12 @@ public final class StatorClient implements AutoCloseable {
     }
 
     public CompletableFuture<ReadResult> get(Key key) {
-        return send(
-                new Query(Optional.of(key), HttpMethod.GET, KeyPath.target(key), List.of(), Query.NO_BODY),
-                Results::ofRead);
+        return send(Query.get(key), Results::ofRead, callbacks);
     }
 
     /** @param value the array itself is sent: do not change it until the future is complete */
     public CompletableFuture<WriteResult> put(Key key, byte[] value, WriteOptions options) {
-        return send(write(HttpMethod.PUT, key, options, value), Results::ofWrite);
+        return send(write(HttpMethod.PUT, key, options, value), Results::ofWrite, callbacks);
     }
 
     public CompletableFuture<WriteResult> put(Key key, byte[] value) {
@@ -124,7 +142,7 @@ public final class StatorClient implements AutoCloseable {
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
-        return send(write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
+        return send(write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite, callbacks);
     }
 
     /**
@@ -133,7 +151,7 @@ public final class StatorClient implements AutoCloseable {
      * @return the answer, or the reason why there is none
      */
     public CompletableFuture<Fetched> fetch(String path) {
-        return send(Query.get(path), Results::ofFetch);
+        return send(Query.get(path), Results::ofFetch, callbacks);
     }
 
     /** The result of {@link #fetch}: a {@link Page}, or {@link Nothing}. */
@@ -145,7 +163,7 @@ public final class StatorClient implements AutoCloseable {
     /** No node answered. */
     public record Nothing(String reason) implements Fetched {}
 
-    /** Returns a client whose methods block. Do not use it on the client's own loop. */
+    /** Returns a client whose methods block.  */
     public BlockingClient blocking() {
         return new BlockingClient(this);
     }
@@ -157,47 +175,87 @@ public final class StatorClient implements AutoCloseable {
         return ringKnown.copy();
     }
 
-    /** Closes all connections and cancels pending operations. */
+    /** Closes all connections and gives up pending operations. Later calls throw an {@link IllegalStateException}. */
     @Override
     public void close() {
-        if (loop.isShuttingDown()) {
-            return; // it is closed
+        if (isClosed.getAndSet(true)) {
+            return;
         }
         loop.execute(() -> {
             nodes.close();
             names.close();
+            callbackThreads.spread();
         });
         var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    private Query write(HttpMethod method, Key key, WriteOptions options, byte[] value) {
+    Query write(HttpMethod method, Key key, WriteOptions options, byte[] value) {
         String writeId = options.writeId().orElseGet(() -> writeIdPrefix + Long.toHexString(writes.incrementAndGet()));
         return new Query(Optional.of(key), method, KeyPath.target(key), options.headers(writeId), value);
     }
 
-    private <R> CompletableFuture<R> send(Query query, Function<Verdict, R> result) {
-        CompletableFuture<R> future = new CompletableFuture<>();
-        Runnable task = () -> begin(query, verdict -> future.complete(result.apply(verdict)));
+    /** Waits for the result, which needs no thread for callbacks. An interrupt gives up the operation. */
+    <R> R await(Query query, Function<Verdict, R> result) throws InterruptedException {
         if (loop.inEventLoop()) {
-            task.run();
-        } else {
-            loop.execute(task);
+            throw new IllegalStateException(
+                    "a callback on the client's event loop must not block: use StatorClient.open");
+        }
+        CompletableFuture<R> future = send(query, result, Runnable::run);
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the answer cannot be read", e.getCause());
+        } finally {
+            future.cancel(false);
+        }
+    }
+
+    private <R> CompletableFuture<R> send(Query query, Function<Verdict, R> result, Executor completer) {
+        CompletableFuture<R> future = new CompletableFuture<>();
+        Runnable start = () -> {
+            Call call = begin(query, verdict -> future.completeAsync(() -> result.apply(verdict), completer));
+            future.whenComplete((value, failure) -> {
+                if (!call.isDone()) {
+                    onLoop(() -> call.abort("the caller has given up"));
+                }
+            });
+        };
+        if (isClosed.get() || !onLoop(start)) {
+            throw new IllegalStateException("the client is closed");
         }
         return future;
     }
 
-    private void begin(Query query, Consumer<Verdict> done) {
+    /** Returns false if the loop has ended. */
+    private boolean onLoop(Runnable task) {
+        try {
+            if (loop.inEventLoop()) {
+                task.run();
+            } else {
+                loop.execute(task);
+            }
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private Call begin(Query query, Consumer<Verdict> done) {
         budget.earn();
         long now = System.nanoTime();
         long timeout = config.timeout().toNanos();
         Attempts attempts = new Attempts(now + timeout, nodes.routing().nodes().size(), budget, random);
-        new Call(query, nodes, loop, attempts, now, timeout, done).run();
+        Call call = new Call(query, nodes, loop, attempts, now, timeout, done);
+        call.run();
+        return call;
     }
 
     private void refreshRing() {
         begin(Query.get("/v1/ring?owners=true"), verdict -> {
             boolean isKnown = Results.ringIn(verdict).map(this::adopted).orElse(false);
-            ringKnown.complete(isKnown);
+            if (!ringKnown.isDone()) {
+                callbacks.execute(() -> ringKnown.complete(isKnown));
+            }
             if (!loop.isShuttingDown()) {
                 loop.schedule(this::refreshRing, RING_SECONDS, TimeUnit.SECONDS);
             }

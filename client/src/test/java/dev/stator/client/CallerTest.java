@@ -1,0 +1,126 @@
+package dev.stator.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stator.ring.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the client does for callers that block, give up, close it, or pass what it cannot send. */
+@Timeout(60)
+class CallerTest {
+    private static final Key KEY = Key.of("cart");
+    private static final byte[] VALUE = {1};
+
+    private final Semaphore arrived = new Semaphore(0);
+    private final CountDownLatch mayAnswer = new CountDownLatch(1);
+
+    @AutoClose
+    private FakeNode node;
+
+    @AutoClose
+    private StatorClient client;
+
+    @BeforeEach
+    void open() throws Exception {
+        node = FakeNode.answering((exchange, asked) -> {
+            if (asked.method().equals("PUT")) {
+                arrived.release();
+                FakeNode.awaiting(mayAnswer);
+            }
+            exchange.getResponseHeaders().set("Stator-Time", "1000000000000");
+            FakeNode.value("milk").answer(exchange, asked);
+        });
+        client = StatorClient.open(config());
+    }
+
+    @Test
+    void callbackMayWaitForOtherCalls() throws Exception {
+        CompletableFuture<List<ReadResult>> reads = client.put(KEY, VALUE)
+                .thenApply(
+                        written -> List.of(blockingGet(client), client.get(KEY).join()));
+
+        mayAnswer.countDown();
+
+        assertThat(reads.get()).hasOnlyElementsOfType(ReadResult.Found.class);
+    }
+
+    @Test
+    void blockingCallOnTheLoopIsRefused() {
+        try (StatorClient direct = StatorClient.openWithCallbacksOnLoop(config())) {
+            CompletableFuture<ReadResult> read = direct.put(KEY, VALUE).thenApply(written -> blockingGet(direct));
+
+            mayAnswer.countDown();
+
+            assertThatThrownBy(read::get).hasMessageContaining("must not block");
+        }
+    }
+
+    @Test
+    void cancelledWritesAreNotSentAnyMore() throws Exception {
+        CompletableFuture<WriteResult> sent = client.put(KEY, VALUE);
+        arrived.acquire();
+        CompletableFuture<WriteResult> waiting = client.delete(KEY, WriteOptions.PLAIN);
+
+        waiting.cancel(false);
+        sent.cancel(false);
+
+        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
+        assertThat(node.asked()).extracting(FakeNode.Asked::method).containsExactly("PUT", "GET");
+    }
+
+    @Test
+    void closeEndsPendingCallsAndRefusesLaterOnes() throws Exception {
+        CompletableFuture<WriteResult> sent = client.put(KEY, VALUE);
+        arrived.acquire();
+        CompletableFuture<WriteResult> waiting = client.put(KEY, VALUE);
+
+        client.close();
+
+        assertThat(sent.get()).isEqualTo(new WriteResult.Unknown(0, "the client was closed"));
+        assertThat(waiting.get()).isEqualTo(new WriteResult.NotApplied(0, "the client was closed"));
+        assertThatThrownBy(() -> client.blocking().get(KEY)).hasMessage("the client is closed");
+    }
+
+    @Test
+    void deadlineOfAWriteIsTheEndOfItsAttemptByTheNodesClock() throws Exception {
+        long begun = System.nanoTime();
+        client.blocking().get(KEY);
+
+        client.blocking().delete(KEY, WriteOptions.PLAIN);
+
+        long tookMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis() + 1;
+        assertThat(node.asked().get(1).headers().get("stator-deadline"))
+                .asLong()
+                .isBetween(1_000_000_002_500L, 1_000_000_002_500L + tookMillis);
+    }
+
+    @Test
+    void inputThatCannotBeSentIsNamed() {
+        assertThatThrownBy(() -> client.blocking().fetch("/v1/keys/a b")).hasMessageContaining("percent-encoded");
+        assertThatThrownBy(() -> Address.parse("https://localhost/cart")).hasMessageContaining("cannot use the path");
+    }
+
+    private ClientConfig config() {
+        return ClientConfig.of(List.of(node.address()), FakeNode.caPem())
+                .withoutRing()
+                .withConnectionsPerNode(1)
+                .withTimeout(ClientConfig.TIMEOUT_MAX);
+    }
+
+    private static ReadResult blockingGet(StatorClient client) {
+        try {
+            return client.blocking().get(KEY);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+}
