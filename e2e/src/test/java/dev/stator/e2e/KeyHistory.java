@@ -31,10 +31,10 @@ import java.util.Set;
  */
 final class KeyHistory {
     /**
-     * No attempt at a write takes effect later than this after the write began: the deadline plus the maximal age of a
-     * message.
+     * No attempt at a write is decided later than this after its client has stopped waiting: the time that two nodes
+     * may go without a sign of the client (PROTOCOL rule 8).
      */
-    private static final long LATE_NANOS = 20_000_000_000L;
+    private static final long UNSEEN_NANOS = 200_000_000L;
 
     /**
      * A node that gets no answer for a second forwards a write again. Then the write was sent twice, and its client
@@ -58,7 +58,7 @@ final class KeyHistory {
         private final Set<String> seen;
         private final long begun;
         private End end = End.OPEN;
-        private long over = Long.MAX_VALUE; // the write has no effect after this time
+        private long over = Long.MAX_VALUE; // the write replaces none that begins after this time
         private boolean byOwners;
         private boolean isTwice;
 
@@ -125,14 +125,14 @@ final class KeyHistory {
             boolean didNothing = written.copies().isEmpty(); // a delete of a key that never existed
             write.end = didNothing ? End.NOT_DONE : End.ACKNOWLEDGED;
             write.isTwice = isPerhapsTwice(written, now - write.begun);
-            write.over = write.isTwice ? write.begun + LATE_NANOS : now;
+            write.over = write.isTwice ? now + UNSEEN_NANOS : now;
             if (!didNothing) {
                 write.byOwners = isByOwners(written);
                 acknowledged(write, now);
             }
         } else if (result instanceof WriteResult.Unknown) {
             write.end = End.UNKNOWN;
-            write.over = write.begun + LATE_NANOS;
+            write.over = now + UNSEEN_NANOS;
         } else {
             write.end = End.NOT_DONE;
         }

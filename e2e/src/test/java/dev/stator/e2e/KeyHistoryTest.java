@@ -109,12 +109,12 @@ class KeyHistoryTest {
     }
 
     @Test
-    void deleteThatWasSentTwiceMayReplaceWritesUntilItsLastAttemptIsOver() {
+    void deleteThatWasSentTwiceReplacesNoWriteThatFollowsAMomentLater() {
         history.ended(history.plain("gone", true, now++), SENT_TWICE, now++);
         put("a", BY_OWNERS);
         assertThat(read()).isEmpty();
 
-        now += 30_000_000_000L;
+        now += 200_000_000L;
         put("b", BY_OWNERS);
         assertThat(read()).singleElement().asString().contains("put b", "is lost");
     }

@@ -1,0 +1,125 @@
+package dev.stator.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteResult;
+import dev.stator.ring.Key;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Plain HTTP clients give up writes that wait at a suspended node, and write later values at another one. The suspended
+ * node owns some of the keys, and would forward the others; further writes were forwarded to it.
+ */
+@Tag("faults")
+class AbandonedWriteIT {
+    private static final int KEYS_PER_CLIENT = 6;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Siblings", "LastWriteWins"})
+    void writeThatWasGivenUpUndoesNoLaterOne(String conflicts) throws Exception {
+        String store = Cluster.FIVE
+                .replace("replicas: 5", "replicas: 4")
+                .replace("spec:", "spec:\n  conflictResolution: " + conflicts);
+        try (Cluster cluster = Cluster.up(directory, store);
+                StatorClient other = cluster.clientOf(cluster.node(2))) {
+            List<Attempt> attempts = attempts(cluster);
+            cluster.awaitFullReplication(120);
+
+            cluster.signal(0, "STOP");
+            try {
+                attempts.stream().map(Attempt::sendAndGiveUp).toList().forEach(CompletableFuture::join);
+                Nemesis.pause(200); // as long as nodes may go without a sign of the client
+                for (Attempt attempt : attempts) {
+                    Eventually.of(
+                            "the later put",
+                            () -> other.blocking().put(attempt.key(), "later".getBytes(StandardCharsets.UTF_8)),
+                            WriteResult.Written.class);
+                }
+            } finally {
+                cluster.signal(0, "CONT");
+            }
+            Eventually.within(60, "dropped writes").until(() -> cluster.metric(0, "stator_write_abandoned_total") > 0);
+            cluster.awaitFullReplication(120);
+
+            for (Attempt attempt : attempts) {
+                assertThat(ChaosUser.bytesIn(other.blocking().get(attempt.key())))
+                        .map(value -> new String(value, StandardCharsets.UTF_8))
+                        .as("%s", attempt.request())
+                        .contains("later");
+            }
+        }
+    }
+
+    private record Attempt(Key key, HttpClient client, HttpRequest request) {
+        CompletableFuture<Boolean> sendAndGiveUp() {
+            return client.sendAsync(request, BodyHandlers.discarding()).handle((answer, timeout) -> true);
+        }
+    }
+
+    /** Puts and deletes at the first two nodes, in both versions of HTTP, each with an open connection. */
+    private static List<Attempt> attempts(Cluster cluster) throws Exception {
+        SSLContext tls = trusting(cluster.ca());
+        List<Attempt> attempts = new ArrayList<>();
+        for (Cluster.Node node : cluster.nodes().subList(0, 2)) {
+            for (HttpClient.Version version : HttpClient.Version.values()) {
+                for (int i = 0; i < KEYS_PER_CLIENT; i++) {
+                    String key = version + "-" + attempts.size();
+                    HttpClient client = HttpClient.newBuilder()
+                            .version(version)
+                            .sslContext(tls)
+                            .build();
+                    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.url() + "/v1/keys/" + key));
+                    client.send(request.timeout(Duration.ofSeconds(30)).build(), BodyHandlers.discarding());
+                    switch (i % 3) {
+                        case 0 -> request.DELETE();
+                        case 1 -> request.PUT(BodyPublishers.ofString("old"));
+                        default -> request.PUT(BodyPublishers.ofString("old".repeat(300_000)));
+                    }
+                    attempts.add(new Attempt(
+                            Key.of(key),
+                            client,
+                            request.timeout(Duration.ofMillis(500)).build()));
+                }
+            }
+        }
+        return attempts;
+    }
+
+    private static SSLContext trusting(Path ca) throws Exception {
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        try (InputStream pem = Files.newInputStream(ca)) {
+            authorities.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(authorities);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, trust.getTrustManagers(), null);
+        return tls;
+    }
+}
