@@ -9,7 +9,8 @@ import java.util.random.RandomGenerator;
  *   <li>An answer other than 429 and 5xx is final, and so is 507: another node would answer the same.
  *   <li>There is no attempt after the deadline.
  *   <li>After a failed connection, the next node is tried at once, until all nodes were tried; then after a pause. The
- *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection, and so does one that finds the attempt's deadline passed.
+ *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection, and
+ *       so does one that finds the attempt's deadline passed.
  *   <li>After 503, 504 or no answer, the next attempt follows after a pause, if the {@link RetryBudget} allows it.
  * </ol>
  *

@@ -10,9 +10,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Completes futures away from the event loop, so that a callback which blocks stops no request and no timeout. One thread
- * runs the callbacks in order. When they hold each other up, those that wait get threads of their own, and later ones a
- * new thread. Idle threads end by themselves. To be called on the loop.
+ * Completes futures away from the event loop, so that a callback which blocks stops no request and no timeout. One
+ * thread runs the callbacks in order. When they hold each other up, those that wait get threads of their own, and later
+ * ones a new thread. Idle threads end by themselves. To be called on the loop.
  */
 final class CallbackThreads implements Executor {
     private static final long CHECK_MILLIS = 100;

@@ -7,8 +7,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Knows the nodes' time of day from their answers, so that deadlines do not depend on the clock of the client's machine.
- * An estimate is behind by the time that its answer took: a deadline ends too early rather than too late. One loop.
+ * Knows the nodes' time of day from their answers, so that deadlines do not depend on the clock of the client's
+ * machine. An estimate is behind by the time that its answer took: a deadline ends too early rather than too late. One
+ * loop.
  */
 final class NodeClocks {
     private final Map<Address, OptionalLong> offsets = new HashMap<>();

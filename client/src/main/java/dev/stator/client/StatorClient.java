@@ -34,9 +34,10 @@ import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
- * A client of one store. Any thread may call its methods. Failures of the store are results, not exceptions. Functions attached to a future may block: they run one after
- * another on a thread of their own, and on further threads once they have waited for 100 ms. To cancel a future, or
- * to complete it otherwise, gives up its operation. {@link #blocking} returns a client whose methods block.
+ * A client of one store. Any thread may call its methods. Failures of the store are results, not exceptions. Functions
+ * attached to a future may block: they run one after another on a thread of their own, and on further threads once they
+ * have waited for 100 ms. To cancel a future, or to complete it otherwise, gives up its operation. {@link #blocking}
+ * returns a client whose methods block.
  *
  * <p>Each key goes to its first owner that is up ({@link Routing}). Failed requests are retried ({@link Attempts}): a
  * write keeps its write id over all attempts, so that nodes recognise a repeated one.
@@ -95,8 +96,8 @@ public final class StatorClient implements AutoCloseable {
     }
 
     /**
-     * Opens a client whose futures complete on its event loop, which saves a change of threads for each result. Functions
-     * attached to them must not block, since all requests and timeouts wait for them.
+     * Opens a client whose futures complete on its event loop, which saves a change of threads for each result.
+     * Functions attached to them must not block, since all requests and timeouts wait for them.
      */
     public static StatorClient openWithCallbacksOnLoop(ClientConfig config) {
         return open(config, InetAddress::getAllByName, false);

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link ForwardDecision} says which of them gets the write when. The first may start it only within a fifth of the
  * deadline. After silence for that fifth, another one gets it too, under the same identity. If no node takes the write
- * since the rings of this node and of an owner differ, it begins anew a little later. No target gets the write once its client has given up.
+ * since the rings of this node and of an owner differ, it begins anew a little later. No target gets the write once its
+ * client has given up.
  */
 final class ForwardOperation {
     private static final int SILENCE_DIVISOR = 5;

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *       asks other owners what they know. If they are slow, a put continues with the answers that it has, since it is
  *       never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
- *       very write, its state is fetched first, and the key is taken again. So it is after a check of the client ({@link Presence}).
+ *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
+ *       the client still waits ({@link Presence}).
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
  * </ol>

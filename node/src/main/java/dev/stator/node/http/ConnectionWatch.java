@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 /**
  * Tells whether the clients of a connection still wait for their writes. A client gives up by closing the connection or
- * its TLS session, or by resetting its HTTP/2 stream. That sign follows the request, so it is known only when the socket
- * has been read to its end. The first handler of the pipeline.
+ * its TLS session, or by resetting its HTTP/2 stream. That sign follows the request, so it is known only when the
+ * socket has been read to its end. The first handler of the pipeline.
  */
 final class ConnectionWatch extends ChannelInboundHandlerAdapter {
     /** Netty's reads grow while they fill their buffers. After one of this size, it may leave bytes for later polls. */
@@ -59,7 +59,8 @@ final class ConnectionWatch extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Called with the head of a request. The result gives the client of a write, once the body is read too. On the loop.
+     * Called with the head of a request. The result gives the client of a write, once the body is read too. On the
+     * loop.
      *
      * @param channel the connection, or one of its HTTP/2 streams
      */

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  * Knows up to which moment an event loop has seen what happened on its sockets. A request does not show how long it has
  * waited for a paused process; but a connection that was closed before a poll is known as closed after it.
  *
- * <p>Netty's loop polls, and then runs the scheduled tasks that are due. So a poll lies between a scheduled task and one
- * that it schedules. Only writes start such rounds, and all writes of the loop share them. On the loop.
+ * <p>Netty's loop polls, and then runs the scheduled tasks that are due. So a poll lies between a scheduled task and
+ * one that it schedules. Only writes start such rounds, and all writes of the loop share them. On the loop.
  */
 final class LoopPolls {
     /** With NIO, one poll reads the last bytes of a connection and the next one its end. */

@@ -9,12 +9,14 @@ import java.util.TreeSet;
 
 /**
  * Finds the parts of a request that ask for something which the node does not do. A write is refused if it might
- * otherwise do something else than was meant. All other requests are served, and {@code Stator-Ignored} names the parts.
- * Headers that are meant for proxies, such as those of logins and traces, are none of the node's concern.
+ * otherwise do something else than was meant. All other requests are served, and {@code Stator-Ignored} names the
+ * parts. Headers that are meant for proxies, such as those of logins and traces, are none of the node's concern.
  */
 final class UnusedInput {
     private static final int NAMES_CHARS_MAX = 100;
     static final int HEADER_BYTES_MAX = NAMES_CHARS_MAX + 50;
+    private static final String OF_WRITES = "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, "
+            + "Stator-Expires, Stator-Timeout and Stator-Deadline";
 
     private UnusedInput() {}
 
@@ -62,10 +64,7 @@ final class UnusedInput {
                         && onlyOnReads(method, "X-HTTP-Method-Override is not supported: send the method itself");
             default ->
                 (name.startsWith("stator") || name.startsWith("x-stator"))
-                        && onlyOnReads(
-                                method,
-                                "unknown header '" + name + "': a write takes Stator-Context, Stator-Write-Id, "
-                                        + "Stator-Retry, Stator-Ttl, Stator-Expires, Stator-Timeout and Stator-Deadline");
+                        && onlyOnReads(method, "unknown header '" + name + "': a write takes " + OF_WRITES);
         };
     }
 

@@ -70,8 +70,8 @@ public record ClientWrite(
     }
 
     /**
-     * The same put, whose version expires at a given time. Versions keep a lifetime, which differs from one attempt to the
-     * next, so the identity is made from the time instead.
+     * The same put, whose version expires at a given time. Versions keep a lifetime, which differs from one attempt to
+     * the next, so the identity is made from the time instead.
      */
     public ClientWrite expiringAt(long expires, long now) {
         String storedType = TtlParameter.added(contentType, expires - now);

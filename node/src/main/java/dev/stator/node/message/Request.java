@@ -124,8 +124,8 @@ public sealed interface Request extends Message {
     }
 
     /**
-     * "Does the client of this forwarded write still wait?" (PROTOCOL rule 8). Answered by {@link Reply.Same} if it does,
-     * and otherwise by {@link Reply.Refused}.
+     * "Does the client of this forwarded write still wait?" (PROTOCOL rule 8). Answered by {@link Reply.Same} if it
+     * does, and otherwise by {@link Reply.Refused}.
      */
     record Confirm(RequestId id, long epoch, Key key, int timeoutMillis, RequestId forward) implements Request {}
 }

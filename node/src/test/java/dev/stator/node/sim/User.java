@@ -21,7 +21,8 @@ import java.util.Optional;
 
 /**
  * A user who sends one request after another, to any node, with the context tokens of earlier answers. After an unclear
- * outcome the user often repeats the write under its write id, and sometimes after a success, too. Where faults are not gentle, the user gives up some slow writes, and goes on as after an unclear outcome.
+ * outcome the user often repeats the write under its write id, and sometimes after a success, too. Where faults are not
+ * gentle, the user gives up some slow writes, and goes on as after an unclear outcome.
  */
 final class User {
     private static final int TRIES_MAX = 4;
