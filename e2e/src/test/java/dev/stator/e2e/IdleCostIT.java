@@ -13,19 +13,26 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Prints what a node at rest costs, from Linux's {@code /proc}. Two stores are measured at the same time, since the
- * speed of a machine changes. {@code -Didle.rest.seconds} leaves out the first minutes, in which the JVMs compile.
+ * Measures and bounds what a node at rest costs, from Linux's {@code /proc}. The bounds are on CPU time and memory,
+ * which other load on the machine changes little. {@code -Didle.rest.seconds} leaves out the first minutes, in which
+ * the JVMs compile.
  */
-@Tag("long")
+@Tag("faults")
+@EnabledOnOs(OS.LINUX)
 class IdleCostIT {
     private static final Duration REST = Duration.ofSeconds(Long.getLong("idle.rest.seconds", 300));
     private static final Duration MEASURED = Duration.ofSeconds(90);
     private static final int START_SECONDS_MAX = 900;
+    private static final double CORE_PERCENT_MAX = 2;
+    private static final long MEBIBYTES_MAX = 256;
 
     private final List<Cluster> clusters = new ArrayList<>();
 
@@ -40,6 +47,19 @@ class IdleCostIT {
         clusters.forEach(Cluster::close);
     }
 
+    @Test
+    void smallStoreComesToRest() throws IOException {
+        Cluster cluster = up(3);
+
+        Eventually.within(240, "ten seconds at rest").untilAsserted(() -> {
+            Usage before = usage(cluster);
+            pass(Duration.ofSeconds(10));
+            assertAtRest(cluster, before);
+        });
+    }
+
+    /** Both stores are measured at the same time, since the speed of a machine changes. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"60, 6", "12, 3"})
     void storesStartAndComeToRest(int many, int few) throws IOException {
@@ -51,8 +71,8 @@ class IdleCostIT {
         Usage smallBefore = usage(small);
         pass(MEASURED);
 
-        report(large, largeBefore);
-        report(small, smallBefore);
+        assertAtRest(large, largeBefore);
+        assertAtRest(small, smallBefore);
     }
 
     private Cluster up(int nodes) throws IOException {
@@ -79,7 +99,7 @@ class IdleCostIT {
         return new Usage(System.nanoTime(), cpuNanos);
     }
 
-    private static void report(Cluster cluster, Usage before) throws IOException {
+    private static void assertAtRest(Cluster cluster, Usage before) throws IOException {
         Usage after = usage(cluster);
         int nodes = cluster.nodes().size();
         double nanos = (double) nodes * (after.atNanos() - before.atNanos());
@@ -89,12 +109,13 @@ class IdleCostIT {
             kibibytes += number(proc(node, "status"), "VmRSS:");
             accepted += accepted(node);
         }
+        double corePercent = 100 * (after.cpuNanos() - before.cpuNanos()) / nanos;
+        long mebibytes = kibibytes / 1024 / nodes;
         System.out.printf(
                 "idle nodes=%d: per node %.2f %% of a core, %d MiB, %.1f connections%n",
-                nodes,
-                100 * (after.cpuNanos() - before.cpuNanos()) / nanos,
-                kibibytes / 1024 / nodes,
-                2.0 * accepted / nodes);
+                nodes, corePercent, mebibytes, 2.0 * accepted / nodes);
+        assertThat(corePercent).as("percent of a core per node").isLessThan(CORE_PERCENT_MAX);
+        assertThat(mebibytes).as("resident MiB per node").isBetween(1L, MEBIBYTES_MAX);
         assertThat(accepted).as("connections between nodes").isGreaterThanOrEqualTo(2L * nodes);
     }
 
