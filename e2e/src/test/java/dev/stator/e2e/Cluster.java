@@ -86,7 +86,7 @@ final class Cluster implements AutoCloseable {
         return up(directory, manifest, shell, words -> shell.bash("./stator '" + String.join("' '", words) + "'", 900));
     }
 
-    private static Cluster up(Shell shell, Path directory, String manifest) {
+    static Cluster up(Shell shell, Path directory, String manifest) {
         return up(directory, manifest, shell, words -> shell.stator(words.toArray(new String[0])));
     }
 
@@ -274,6 +274,16 @@ final class Cluster implements AutoCloseable {
                         && JSON.readTree(stator("status", "--json").orFail().out())
                                 .path("fullyReplicated")
                                 .asBoolean());
+    }
+
+    /** Waits until all nodes report this state of the first link. */
+    void awaitLink(String state) {
+        for (Node node : nodes()) {
+            Eventually.within(120, "the link of " + node.name() + " to be " + state)
+                    .until(
+                            () -> statusIfThere(node).at("/links/0"),
+                            link -> link.path("state").asText().equals(state));
+        }
     }
 
     /** Returns whether no node has anything to deliver or to compare. Much cheaper than the command. */

@@ -31,10 +31,15 @@ final class Crowd implements AutoCloseable {
     private volatile boolean isOver;
 
     Crowd(StatorClient client, SplittableRandom random) {
+        this(client, "", random);
+    }
+
+    /** @param prefix begins all keys of these users */
+    Crowd(StatorClient client, String prefix, SplittableRandom random) {
         this.client = client.blocking();
-        List<String> shared = keys("shared/", SHARED_KEYS);
+        List<String> shared = keys(prefix + "shared/", SHARED_KEYS);
         for (int i = 0; i < USERS; i++) {
-            List<String> keys = keys("user" + i + "/", OWN_KEYS);
+            List<String> keys = keys(prefix + "user" + i + "/", OWN_KEYS);
             keys.addAll(shared);
             users.add(new ChaosUser("u" + i, keys, histories, random.nextLong()));
         }

@@ -41,7 +41,7 @@ class LinksIT {
                 put(inEu, CART, "milk", WriteOptions.PLAIN);
                 put(inEu, LARGE, "x".repeat(1 << 20), WriteOptions.PLAIN);
                 eu.stator("delete", "gone").orFail();
-                awaitLink(eu, "Unreachable");
+                eu.awaitLink("Unreachable");
                 eu.stator("down").orFail();
                 us.upAgain().orFail();
                 put(inUs, CART, "tea", WriteOptions.PLAIN);
@@ -53,7 +53,7 @@ class LinksIT {
                 put(inUs, CART, "milk, tea", WriteOptions.PLAIN.withContext(both.context()));
                 await(inEu, CART, "milk, tea");
                 await(inUs, CART, "milk, tea");
-                awaitLink(eu, "InStep");
+                eu.awaitLink("InStep");
                 assertThat(eu.metric(0, "stator_link_sent_bytes_total")).isPositive();
 
                 us.stator("stop", "cart-std-1", "--kill").orFail();
@@ -90,12 +90,5 @@ class LinksIT {
                 .atMost(Duration.ofMinutes(2))
                 .untilAsserted(() ->
                         assertThat(cluster.status().at("/links/0").toString()).contains("CatchingUp", reason));
-    }
-
-    private static void awaitLink(Cluster cluster, String state) {
-        Awaitility.await("the state of the link")
-                .atMost(Duration.ofMinutes(2))
-                .ignoreExceptions()
-                .until(() -> cluster.statusOf(0).at("/links/0/state").asText(), state::equals);
     }
 }

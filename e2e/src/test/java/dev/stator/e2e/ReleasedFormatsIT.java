@@ -8,6 +8,7 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.Sibling;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Opens data directories that released versions have written. The folder {@code released} has an archive per version,
  * with a folder per cluster: {@code store.yaml}; {@code data}, the directory as {@code stator down} left it; and {@code
  * keys.json}, every key with its values in hexadecimal, or the SHA-256 of a value. A deleted key has no values.
+ * A cluster may also have {@code export.jsonl.zst}, as {@code stator export} wrote it.
  */
 @Tag("faults")
 class ReleasedFormatsIT {
@@ -36,20 +39,40 @@ class ReleasedFormatsIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"18b957b", "4f0c7bd"})
+    @ValueSource(strings = {"18b957b", "4f0c7bd", "139007c"})
     void keysOfEveryReleasedVersionKeepTheirValues(String version) throws Exception {
-        Path archive = RELEASED.resolve(version + ".tar.xz").toAbsolutePath();
-        Shell.in(directory).bash("tar -xf '" + archive + "'", 60).orFail();
+        unpack(version);
 
         for (String name : List.of("sib", "lww")) {
             Path folder = directory.resolve(name);
-            JsonNode expected =
-                    new ObjectMapper().readTree(folder.resolve("keys.json").toFile());
             try (Cluster cluster = Cluster.up(folder, Files.readString(folder.resolve("store.yaml")))) {
-                assertThat(expected).isNotEmpty();
-                assertThat(differences(cluster, expected)).as(name).isEmpty();
+                assertThat(differences(cluster, expectedIn(folder))).as(name).isEmpty();
             }
         }
+    }
+
+    @Test
+    void exportOfAReleasedVersionRestoresEveryKey() throws Exception {
+        unpack("139007c");
+
+        try (Cluster cluster = Cluster.up(directory, "")) {
+            cluster.stator("import", "sib/export.jsonl.zst").orFail();
+
+            assertThat(differences(cluster, expectedIn(directory.resolve("sib"))))
+                    .isEmpty();
+        }
+    }
+
+    private void unpack(String version) {
+        Path archive = RELEASED.resolve(version + ".tar.xz").toAbsolutePath();
+        Shell.in(directory).bash("tar -xf '" + archive + "'", 60).orFail();
+    }
+
+    private static JsonNode expectedIn(Path folder) throws IOException {
+        JsonNode expected =
+                new ObjectMapper().readTree(folder.resolve("keys.json").toFile());
+        assertThat(expected).isNotEmpty();
+        return expected;
     }
 
     /** Asks each node for its share of the keys. */

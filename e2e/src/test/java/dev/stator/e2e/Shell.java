@@ -34,8 +34,13 @@ public final class Shell {
     }
 
     static Shell in(Path directory) {
+        return in(directory, Path.of(".."));
+    }
+
+    /** Makes a shell whose launcher is that of this checkout. */
+    static Shell in(Path directory, Path checkout) {
         try {
-            Path launcher = Path.of("..", "stator").toRealPath();
+            Path launcher = checkout.resolve("stator").toRealPath();
             Path here = Files.writeString(directory.resolve("stator"), "#!/bin/sh\nexec '" + launcher + "' \"$@\"\n");
             if (!here.toFile().setExecutable(true)) {
                 throw new IllegalStateException("cannot make executable: " + here);

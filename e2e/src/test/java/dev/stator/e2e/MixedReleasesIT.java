@@ -1,0 +1,153 @@
+package dev.stator.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteResult;
+import dev.stator.ring.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes of the last release and of this checkout work together under load, in one store and across a link. */
+@Tag("faults")
+class MixedReleasesIT {
+    private static final int OPERATIONS_PER_STEP = 400;
+
+    /** One node is no owner of a key, so it forwards requests and keeps hints. */
+    private static final String FOUR = Cluster.FIVE.replace("replicas: 5", "replicas: 4");
+
+    private static final String TWO =
+            Cluster.FIVE.replace("replicas: 5", "replicas: 2").replace("factor: 3", "factor: 2");
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final Tally tally = new Tally(Long.MAX_VALUE);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void storeServesWhileItsNodesAreUpgradedOneByOneAndLosesNothing() throws Exception {
+        Shell released = Shell.in(directory, Release.LAST.built());
+        Path javaOptions = Files.createFile(directory.resolve("java-options"));
+        released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
+        try (Cluster cluster = Cluster.up(released, directory, FOUR);
+                StatorClient client = cluster.client();
+                Crowd crowd = new Crowd(client, random)) {
+            for (Cluster.Node node : cluster.nodes()) {
+                crowd.start(tally);
+                awaitOperations();
+                cluster.stator("stop", node.name()).orFail();
+                awaitOperations();
+                crowd.stop();
+                startUpgraded(cluster, node, javaOptions);
+                cluster.awaitFullReplication(180);
+
+                try (StatorClient upgraded = cluster.clientOf(cluster.node(0));
+                        StatorClient last = cluster.clientOf(cluster.node(3))) {
+                    assertForwardsWrites(upgraded, last);
+                    assertForwardsWrites(last, upgraded);
+                    assertThat(crowd.atLast(Map.of("first", upgraded, "last", last)))
+                            .as("after the upgrade of " + node.name())
+                            .isEmpty();
+                }
+            }
+
+            assertThat(crowd.violations()).isEmpty();
+            assertThat(tally.failedPerThousand())
+                    .as("failures: " + tally.notDone())
+                    .isLessThanOrEqualTo(1.0);
+        }
+    }
+
+    @Test
+    void linkedStoresExchangeWritesAndDeletesBeforeAndAfterTheSecondIsUpgraded() throws Exception {
+        Shell released = Shell.in(directory, Release.LAST.built());
+        Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
+        Files.writeString(directory.resolve("store.yaml"), TWO);
+        try (Cluster eu = Cluster.in(today, directory + "/.stator/cart-eu");
+                Cluster us = Cluster.in(released, ".stator/cart-us");
+                Cluster upgradedUs = Cluster.in(today, directory + "/.stator/cart-us")) {
+            released.stator("up", "--links", "eu,us", "-f", "store.yaml", "--detach")
+                    .orFail();
+            try (StatorClient inEu = eu.client();
+                    StatorClient inUs = us.client();
+                    Crowd europeans = new Crowd(inEu, "eu/", random);
+                    Crowd americans = new Crowd(inUs, "us/", random)) {
+                // Each store in turn misses writes: eu returns upgraded, us first as it was and then upgraded.
+                for (Cluster away : List.of(eu, us, upgradedUs)) {
+                    away.stator("down").orFail();
+                    work(List.of(away == eu ? americans : europeans));
+                    away.upAgain().orFail();
+                    awaitEqual(away == eu ? americans : europeans, inEu, inUs);
+
+                    work(List.of(europeans, americans));
+                    awaitEqual(europeans, inEu, inUs);
+                    awaitEqual(americans, inEu, inUs);
+                    eu.awaitLink("InStep");
+                    us.awaitLink("InStep");
+                }
+
+                assertThat(europeans.violations()).isEmpty();
+                assertThat(americans.violations()).isEmpty();
+                assertThat(tally.failedPerThousand())
+                        .as("failures: " + tally.notDone())
+                        .isLessThanOrEqualTo(1.0);
+            }
+        }
+    }
+
+    /** Java reads the file of options at each start, and the last class path counts. */
+    private void startUpgraded(Cluster cluster, Cluster.Node node, Path javaOptions) throws IOException {
+        try (var jars = Files.newDirectoryStream(Path.of("../cli/target/lib"), "stator-node-*.jar")) {
+            Path jar = jars.iterator().next().toRealPath();
+            Path loaded = directory.resolve(node.name() + ".classes");
+            Files.writeString(javaOptions, "-cp '" + jar + "' '-Xlog:class+load:file=" + loaded + "'");
+            cluster.stator("start", node.name()).orFail();
+            assertThat(loaded)
+                    .content()
+                    .contains("NodeMain source: " + jar.toFile().toURI());
+        }
+    }
+
+    /** A crowd sends each write to an owner. These go to one node, which does not own all of the keys. */
+    private void assertForwardsWrites(StatorClient writer, StatorClient reader) throws InterruptedException {
+        for (int i = 0; i < 20; i++) {
+            Key key = Key.of("forwarded/" + random.nextLong());
+            assertThat(writer.blocking().put(key, key.bytes())).isInstanceOf(WriteResult.Written.class);
+            Eventually.within(60, "the value of " + key)
+                    .pollDelay(Duration.ZERO)
+                    .untilAsserted(
+                            () -> assertThat(ChaosUser.bytesIn(reader.blocking().get(key)))
+                                    .containsExactly(key.bytes()));
+        }
+    }
+
+    private void work(List<Crowd> crowds) throws Exception {
+        crowds.forEach(crowd -> crowd.start(tally));
+        awaitOperations();
+        for (Crowd crowd : crowds) {
+            crowd.stop();
+        }
+    }
+
+    private void awaitOperations() {
+        long enough = tally.operations() + OPERATIONS_PER_STEP;
+        Eventually.within(120, "operations of the users").until(() -> tally.operations() >= enough);
+    }
+
+    private static void awaitEqual(Crowd crowd, StatorClient inEu, StatorClient inUs) {
+        Eventually.within(180, "the right values in both stores")
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2)) // a link catches up slowly while a store has users
+                .untilAsserted(() ->
+                        assertThat(crowd.atLast(Map.of("eu", inEu, "us", inUs))).isEmpty());
+    }
+}

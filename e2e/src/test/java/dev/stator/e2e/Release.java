@@ -1,0 +1,48 @@
+package dev.stator.e2e;
+
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A released version, from the history of this repository. */
+public record Release(String commit) {
+    public static final Release FIRST = new Release("18b957b");
+    static final Release LAST = new Release("139007c");
+
+    private static final int BUILD_SECONDS_MAX = 900;
+
+    /** Builds the program alone: no tests, checks, images, documentation, or archives for a quicker start. */
+    private static final String BUILD = """
+            : > cli/src/main/archive/archive.sh
+            unset STATOR_IMAGE_BASE
+            ./mvnw -q -B -ntp -T1 package -pl cli -am -Dmaven.test.skip -Dcompiler.checks=-Xdiags:compact \
+                -Denforcer.skip -Dmaven.javadoc.skip -Dmaven.source.skip -Dstator.archive.skip
+            """;
+
+    /** Writes the sources into a directory. Without the commit in git, the test is skipped. */
+    public void checkOut(Path directory) {
+        Shell repository = new Shell(Path.of(".."));
+        assumeThat(repository.bash("git cat-file -e " + commit, 60).exit())
+                .as("git does not have the commit " + commit + ": that release is not tested")
+                .isZero();
+        repository
+                .bash("git archive " + commit + " | tar x -C '" + directory + "'", 60)
+                .orFail();
+    }
+
+    /** Returns a built checkout: the one that {@code -Drelease.COMMIT} names, or one that is kept in {@code target}. */
+    Path built() throws IOException {
+        String given = System.getProperty("release." + commit);
+        if (given != null) {
+            return Path.of(given);
+        }
+        Path checkout = Path.of("target", "release-" + commit).toAbsolutePath();
+        if (!Files.exists(checkout.resolve("cli/target/stator.built"))) {
+            checkOut(Files.createDirectories(checkout));
+            new Shell(checkout).bash(BUILD, BUILD_SECONDS_MAX).orFail();
+        }
+        return checkout;
+    }
+}
