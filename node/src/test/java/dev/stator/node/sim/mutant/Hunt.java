@@ -1,9 +1,10 @@
 package dev.stator.node.sim.mutant;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.stator.node.sim.FarStores;
 import dev.stator.node.sim.Simulation;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,8 @@ final class Hunt {
      *
      * @param tried how many seeds were run
      * @param violations the violations by seed, in the order of the runs
-     * @param isCutShort whether the time ended before a violation was found
      */
-    record Result(Mutant mutant, int tried, Map<Long, String> violations, boolean isCutShort) {
+    record Result(Mutant mutant, int tried, Map<Long, String> violations) {
         boolean isKilled() {
             return !violations.isEmpty();
         }
@@ -35,33 +35,26 @@ final class Hunt {
             String found = violations.isEmpty()
                     ? "-"
                     : violations.values().iterator().next().split(":", 2)[0];
-            return mutant + " | " + violations.keySet() + " of " + tried + " | " + found
-                    + (isCutShort ? " | out of time" : "");
+            return mutant + " | " + violations.keySet() + " of " + tried + " | " + found;
         }
     }
 
     private final MutantCompiler compiler = new MutantCompiler();
-    private final boolean isHunt;
     private final int threads;
     private final int kills;
     private final int seedsMax;
     private final Pattern swarms;
-    private final long until;
 
     /**
-     * @param isHunt whether to begin with seed 1 instead of the seed of the mutant
      * @param kills how many violations are enough for one mutant
      * @param seedsMax the most seeds for one mutant
-     * @param swarms with {@code isHunt}, runs only seeds whose swarm matches this pattern
-     * @param seconds when the last seed begins
+     * @param swarms runs only seeds whose swarm matches this pattern
      */
-    Hunt(boolean isHunt, int threads, int kills, int seedsMax, String swarms, long seconds) {
-        this.isHunt = isHunt;
+    Hunt(int threads, int kills, int seedsMax, String swarms) {
         this.threads = threads;
         this.kills = kills;
         this.seedsMax = seedsMax;
         this.swarms = Pattern.compile(swarms);
-        this.until = System.nanoTime() + seconds * 1_000_000_000;
     }
 
     List<Result> run(List<Mutant> mutants) throws InterruptedException, ExecutionException {
@@ -81,40 +74,36 @@ final class Hunt {
         }
     }
 
-    private Result hunt(Mutant mutant) throws ReflectiveOperationException {
-        if (isLate()) {
-            return new Result(mutant, 0, Map.of(), true);
-        }
+    Result hunt(Mutant mutant) throws ReflectiveOperationException {
         MutantLoader loader = new MutantLoader(compiler.compile(mutant));
         Class<?> simulator = LinkMutants.ALL.contains(mutant) ? FarStores.class : Simulation.class;
-        Method firstViolation =
-                loader.loadClass(simulator.getName()).getMethod("firstViolation", long.class, String.class);
+        Class<?> mutated = loader.loadClass(simulator.getName());
         Map<Long, String> violations = new LinkedHashMap<>();
         int tried = 0;
-        while (tried < seedsMax && violations.size() < kills && !isLate()) {
-            long seed = (isHunt ? 1 : mutant.seed()) + tried++;
-            if (isHunt && !swarms.matcher(Simulation.described(seed)).find()) {
+        while (tried < seedsMax && violations.size() < kills) {
+            long seed = mutant.seed() + tried++;
+            if (!swarms.matcher(Simulation.described(seed)).find()) {
                 continue;
             }
-            String violation = violationOf(mutant, firstViolation, seed);
+            String violation = violationOf(mutant, mutated, seed);
             if (!violation.isEmpty()) {
+                assertThat(violationOf(mutant, simulator, seed))
+                        .as("seed %d without the mutant \"%s\"", seed, mutant)
+                        .isEmpty();
                 violations.put(seed, violation);
             }
         }
-        boolean isCutShort = violations.isEmpty() && isLate();
-        Result result = new Result(mutant, tried, violations, isCutShort);
+        Result result = new Result(mutant, tried, violations);
         System.out.println(result);
         return result;
     }
 
-    private boolean isLate() {
-        return System.nanoTime() > until;
-    }
-
-    private static String violationOf(Mutant mutant, Method firstViolation, long seed)
+    private static String violationOf(Mutant mutant, Class<?> simulator, long seed)
             throws ReflectiveOperationException {
         try {
-            return (String) firstViolation.invoke(null, seed, "");
+            return (String) simulator
+                    .getMethod("firstViolation", long.class, String.class)
+                    .invoke(null, seed, "");
         } catch (InvocationTargetException e) {
             throw new IllegalStateException("the simulator has failed: " + mutant + ", seed " + seed, e);
         }

@@ -27,7 +27,12 @@ class ShrinkerTest {
             MutantLoader loader = new MutantLoader(new MutantCompiler().compile(mutant));
             this.simulation = loader.loadClass(Simulation.class.getName());
             this.shrinker = loader.loadClass(Shrinker.class.getName());
-            this.seed = mutant.seed();
+            this.seed = new Hunt(1, 1, RUNS_MAX, "")
+                    .hunt(mutant)
+                    .violations()
+                    .keySet()
+                    .iterator()
+                    .next();
         }
 
         String promiseBrokenWithout(String trim) throws ReflectiveOperationException {

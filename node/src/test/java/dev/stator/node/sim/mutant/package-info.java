@@ -9,7 +9,7 @@
  *
  * <p>Only mistakes that no unit test notices are kept here. They run with {@code ./mvnw verify -Plong}.
  *
- * <p><b>To add one</b>, add it to a table; then {@code -Dmutants.hunt=true -Dmutants.only=NAME} prints the seed to
+ * <p><b>To add one</b>, add it to a table; then {@code -Plong -Dmutants.only=NAME} prints the seed to
  * write beside it. If no seed finds it, the simulator lacks a kind of request, a fault or a checker.
  */
 @NullMarked
