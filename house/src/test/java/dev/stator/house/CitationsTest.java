@@ -43,7 +43,7 @@ class CitationsTest {
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|(?m)//.*$");
     private static final Pattern CLASS = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern CITED_CLASS =
-            Pattern.compile("(?:\\{@code |`(?:[a-z]+\\.)*)([A-Z][a-z]+(?:[A-Z][a-z]+)+)[}`]");
+            Pattern.compile("(?:\\{@code |`(?:[a-z]+\\.)*)([A-Z][a-z]+(?:[A-Z][a-z]+|IT)+)[}`]");
 
     private static final Pattern CITED_PLACE = Pattern.compile("`((?:[a-z0-9]+\\.)*)([A-Z][a-z]\\w*)[.#]?(\\w*)`");
     private static final List<String> PAGES_ABOUT_CODE =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,9 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationTest {
     private static final long SEEDS_USUALLY = 200;
+    private static final long SEEDS_FOR_RARE_MAX = 600;
     private static final long SEEDS_A_DAY = 100_000_000;
+    private static final String SWARMS = System.getProperty("sim.swarms", "");
 
     /** Events that must appear in a few hundred seeds; otherwise the simulator tests too little. */
     private static final List<String> RARE = List.of(
@@ -90,7 +91,7 @@ class SimulationTest {
             return;
         }
 
-        Campaign campaign = new Campaign(System.getProperty("sim.swarms", ""));
+        Campaign campaign = new Campaign(SWARMS);
         campaign.run(Long.getLong("sim.from", isUsual() ? 1 : today()), enough(campaign));
 
         System.out.println(campaign.report());
@@ -98,11 +99,16 @@ class SimulationTest {
             System.out.println(Campaign.shrink(campaign.failures().get(0).seed()));
         }
         assertThat(Campaign.describe(campaign.failures())).isEmpty();
-        List<String> unseen = new ArrayList<>(RARE);
-        unseen.removeIf(what -> campaign.count(what) > 0);
-        if (campaign.seeds() >= 300) {
-            assertThat(unseen).as("events that no seed caused").isEmpty();
+        if (isUsual() || campaign.seeds() >= SEEDS_FOR_RARE_MAX) {
+            assertThat(unseen(campaign)).as("events that no seed caused").isEmpty();
         }
+    }
+
+    /** Returns the rare events that are still missing. A choice of swarms need not cause any. */
+    private static List<String> unseen(Campaign campaign) {
+        return SWARMS.isEmpty()
+                ? RARE.stream().filter(what -> campaign.count(what) == 0).toList()
+                : List.of();
     }
 
     private static boolean isUsual() {
@@ -119,8 +125,11 @@ class SimulationTest {
             long until = System.nanoTime() + minutes * 60 * SECONDS;
             return () -> System.nanoTime() > until;
         }
-        long seeds = Long.getLong("sim.seeds", SEEDS_USUALLY);
-        return () -> campaign.seeds() >= seeds;
+        Long seeds = Long.getLong("sim.seeds");
+        if (seeds != null) {
+            return () -> campaign.seeds() >= seeds;
+        }
+        return () -> campaign.seeds() >= (unseen(campaign).isEmpty() ? SEEDS_USUALLY : SEEDS_FOR_RARE_MAX);
     }
 
     @Test
