@@ -8,12 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Reply;
+import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.TreeRequest;
+import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
+import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
@@ -236,6 +239,26 @@ class AntiEntropyStoriesTest {
 
         assertThat(story.node("b").damaged).isEmpty();
         assertThat(valuesOf(story.node("b").stored())).containsExactlyInAnyOrder("milk", "tea");
+    }
+
+    /** The copy of a counts among the W, and is replaced by states that do not have the write yet. */
+    @Test
+    void writeSurvivesACopyThatIsDamagedWhileTheWriteIsUnderWay() {
+        CausalContext seen = story.node("a").written(put("milk")).context();
+        story.hold(Request.Write.class);
+        List<WriteOutcome> outcomes = story.node("a").start(Story.put("tea", seen));
+        story.node("a").damaged.add(KEY);
+        story.node("a").startGet(KEY);
+        story.pass(10);
+        assertThat(valuesOf(story.node("a").stored())).containsExactly("milk");
+
+        story.release();
+        story.compareTrees();
+        story.pass(3 * ROUND_MILLIS);
+
+        assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
+        assertThat(valuesOf(story.node("a").stored())).containsExactly("tea");
+        allAgree();
     }
 
     @Test

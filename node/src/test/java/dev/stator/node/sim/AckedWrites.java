@@ -50,7 +50,7 @@ final class AckedWrites implements Checker {
         UserWrite write = operation.write();
         if (write != null && operation.outcome() instanceof WriteOutcome.Written written) {
             DottedSet acknowledged = written.context().dots();
-            Acked one = new Acked(operation, write, acknowledged, written.owners() >= written.required());
+            Acked one = new Acked(operation, write, acknowledged, cluster.isInQuorum(operation));
             if (!mayBeLost(one)) {
                 checkDurable(one);
             }

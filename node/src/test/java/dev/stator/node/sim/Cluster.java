@@ -2,6 +2,7 @@ package dev.stator.node.sim;
 
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
+import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.StoredRecord;
@@ -109,8 +110,7 @@ final class Cluster {
         for (SimNode node : nodes) {
             for (Table table : Table.values()) {
                 StoredRecord record = node.disk().acknowledged(table, operation.key());
-                if (hasWrite.test(record.state().known())
-                        || node.disk().hasFlippedSince(operation.key(), operation.begun())) {
+                if (hasWrite.test(record.state().known()) || node.disk().hasFlippedDuring(operation)) {
                     stores.add(node.id());
                 }
             }
@@ -119,6 +119,20 @@ final class Cluster {
                 + (int) members().stream()
                         .filter(node -> node.isLostSince(operation.begun()))
                         .count();
+    }
+
+    /**
+     * Returns whether W owners have acknowledged this write, so that reads see it at once (CONSISTENCY G2). A copy that
+     * was damaged during the write counts as a lost disk: the other copies must then suffice for every read quorum.
+     */
+    boolean isInQuorum(Operation operation) {
+        if (!(operation.outcome() instanceof WriteOutcome.Written written) || written.owners() < written.required()) {
+            return false;
+        }
+        long damaged = nodes.stream()
+                .filter(node -> node.disk().hasFlippedDuring(operation))
+                .count();
+        return damaged == 0 || written.owners() - damaged + swarm.settings.readQuorum() > swarm.settings.factor();
     }
 
     /**

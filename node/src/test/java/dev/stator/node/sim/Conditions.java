@@ -74,11 +74,8 @@ final class Conditions implements Checker {
                 : !condition.entityTags().isEmpty() && !condition.entityTags().contains(tag);
     }
 
-    private static boolean wasAcknowledgedBefore(UserWrite other, Operation operation) {
-        return other.tries().stream()
-                .anyMatch(one -> one.outcome() instanceof WriteOutcome.Written written
-                        && written.owners() >= written.required()
-                        && one.ended() < operation.begun());
+    private boolean wasAcknowledgedBefore(UserWrite other, Operation operation) {
+        return other.tries().stream().anyMatch(one -> cluster.isInQuorum(one) && one.ended() < operation.begun());
     }
 
     /** Returns whether no write but {@code self} made a version that may have replaced {@code there}. */

@@ -112,9 +112,8 @@ final class OneVersion implements Checker {
         } else if (operation.isRejected() && operation == keyWrites.last) {
             keyWrites.last = keyWrites.beforeLast;
         } else {
-            boolean byOwners = operation.outcome() instanceof WriteOutcome.Written written
-                    && written.owners() >= written.required();
-            keyWrites.isUnchecked |= !byOwners && !(operation.outcome() instanceof WriteOutcome.NothingToDelete);
+            keyWrites.isUnchecked |=
+                    !cluster.isInQuorum(operation) && !(operation.outcome() instanceof WriteOutcome.NothingToDelete);
         }
     }
 

@@ -72,7 +72,7 @@ final class Registers implements Checker {
     @Override
     public void onEnd(Operation operation) {
         if (operation.write() != null && operation.outcome() instanceof WriteOutcome.Written written) {
-            Acked one = new Acked(operation, stampOf(written.context().dots()), written.owners() >= written.required());
+            Acked one = new Acked(operation, stampOf(written.context().dots()), cluster.isInQuorum(operation));
             checkStamp(operation.write(), one);
             if (!history.mayBeLost(operation.key(), operation.begun()) && !isPurged(one)) {
                 checkDurable(one);

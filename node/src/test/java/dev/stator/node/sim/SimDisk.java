@@ -80,7 +80,7 @@ final class SimDisk {
     private DiskTrouble trouble = new DiskTrouble();
     private double usedShare;
     private long roomSince;
-    private final Map<Key, Long> flippedAt = new HashMap<>();
+    private final Map<Key, List<Long>> flippedAt = new HashMap<>();
 
     /** @param syncNanos the usual time of an fsync */
     SimDisk(Scheduler scheduler, Chance chance, long syncNanos, boolean isBuffered) {
@@ -287,17 +287,18 @@ final class SimDisk {
             if (chance.happens(share)) {
                 applied.damaged.add(key);
                 durable.damaged.add(key);
-                flippedAt.put(key, scheduler.now());
+                flippedAt.computeIfAbsent(key, any -> new ArrayList<>()).add(scheduler.now());
             }
         }
     }
 
     /**
-     * Returns whether bits of the record have flipped since this time. The other owners may then have replaced the
-     * record without an acknowledged write.
+     * Returns whether bits of the record flipped during this request, which has ended. The other owners' states may
+     * then replace the record before they have the request's write.
      */
-    boolean hasFlippedSince(Key key, long nanos) {
-        return flippedAt.getOrDefault(key, -1L) >= nanos;
+    boolean hasFlippedDuring(Operation operation) {
+        return flippedAt.getOrDefault(operation.key(), List.of()).stream()
+                .anyMatch(at -> operation.begun() <= at && at <= operation.ended());
     }
 
     boolean isDamaged(Key key) {
