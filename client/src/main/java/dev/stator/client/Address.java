@@ -12,7 +12,10 @@ public record Address(String host, int port) {
         }
     }
 
-    /** Reads {@code host:port}, {@code [::1]:port}, or a URL of scheme https; the port is 8443 where none is named. */
+    /**
+     * Reads {@code host:port}, {@code [::1]:port}, or a URL of scheme https; the port is 8443 where none is named. Only
+     * the host and port of a URL count: requests always go to {@code /v1}.
+     */
     public static Address parse(String text) {
         URI uri;
         try {
@@ -23,10 +26,6 @@ public record Address(String host, int port) {
         String host = uri.getHost();
         if (!"https".equals(uri.getScheme()) || host == null) {
             throw new IllegalArgumentException("no address of a node: '" + text + "' (https://host:port is one)");
-        }
-        if (!uri.getPath().matches("/*|/v1(/.*)?")) { // behind a proxy, the root may lead to another store
-            throw new IllegalArgumentException(
-                    "the client sends requests to /v1, and cannot use the path of '" + text + "'");
         }
         return new Address(host, uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort());
     }

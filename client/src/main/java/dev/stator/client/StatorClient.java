@@ -164,7 +164,7 @@ public final class StatorClient implements AutoCloseable {
     /** No node answered. */
     public record Nothing(String reason) implements Fetched {}
 
-    /** Returns a client whose methods block.  */
+    /** Returns a client whose methods block. */
     public BlockingClient blocking() {
         return new BlockingClient(this);
     }

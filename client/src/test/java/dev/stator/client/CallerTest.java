@@ -106,7 +106,11 @@ class CallerTest {
     @Test
     void inputThatCannotBeSentIsNamed() {
         assertThatThrownBy(() -> client.blocking().fetch("/v1/keys/a b")).hasMessageContaining("percent-encoded");
-        assertThatThrownBy(() -> Address.parse("https://localhost/cart")).hasMessageContaining("cannot use the path");
+    }
+
+    @Test
+    void anyUrlOfANodeIsItsAddress() {
+        assertThat(Address.parse("https://localhost/cart")).isEqualTo(new Address("localhost", 8443));
     }
 
     private ClientConfig config() {
