@@ -90,14 +90,11 @@ final class RequestOptions {
         return OptionalLong.of(deadline);
     }
 
-    /** Parses {@code Stator-Expires}; empty without the header. */
+    /** Parses {@code Stator-Expires}; empty without it, and beside a {@code Stator-Ttl}, which renews a value. */
     static OptionalLong expires(HttpHeaders headers, long now) throws Refused {
         String text = only(headers, Headers.EXPIRES);
-        if (text == null) {
+        if (text == null || headers.contains(Headers.TTL)) {
             return OptionalLong.empty();
-        }
-        if (headers.contains(Headers.TTL)) {
-            throw Refused.badRequest("Stator-Ttl and Stator-Expires cannot both be given");
         }
         long expires = TimeText.parse("Stator-Expires", text.strip());
         if (expires <= now || expires - now > TTL_MAX_MILLIS) {

@@ -1,7 +1,10 @@
 package dev.stator.node.http;
 
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +20,8 @@ final class UnusedInput {
     static final int HEADER_BYTES_MAX = NAMES_CHARS_MAX + 50;
     private static final String OF_WRITES = "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, "
             + "Stator-Expires, Stator-Timeout and Stator-Deadline";
+    private static final List<String> STEMS_OF_WRITES =
+            List.of("context", "writeid", "retry", "ttl", "expir", "timeout", "deadline");
 
     private UnusedInput() {}
 
@@ -29,7 +34,7 @@ final class UnusedInput {
         while (headers.hasNext()) {
             Map.Entry<CharSequence, CharSequence> header = headers.next();
             String name = header.getKey().toString().toLowerCase(Locale.ROOT);
-            if (isIgnored(method, name, header.getValue())) {
+            if (isIgnored(request.head(), name, header.getValue())) {
                 names.add(name);
             }
         }
@@ -43,12 +48,14 @@ final class UnusedInput {
         return all.length() > NAMES_CHARS_MAX ? all.substring(0, NAMES_CHARS_MAX) + "..." : all;
     }
 
-    private static boolean isIgnored(HttpMethod method, String name, CharSequence value) throws Refused {
+    private static boolean isIgnored(HttpRequest head, String name, CharSequence value) throws Refused {
+        HttpMethod method = head.method();
         boolean isPut = method.equals(HttpMethod.PUT);
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
             case "stator-context", "stator-write-id", "stator-retry" -> !Router.isWrite(method);
-            case "stator-ttl", "stator-expires", "content-md5" -> !isPut;
+            case "stator-ttl", "content-md5" -> !isPut;
+            case "stator-expires" -> !isPut || head.headers().contains(Headers.TTL);
             case "content-digest", "repr-digest", "digest" ->
                 !isPut || Checksums.knownIn(value.toString()).isEmpty();
             // a program that copies a key may send all headers of the answer back
@@ -64,8 +71,30 @@ final class UnusedInput {
                         && onlyOnReads(method, "X-HTTP-Method-Override is not supported: send the method itself");
             default ->
                 (name.startsWith("stator") || name.startsWith("x-stator"))
-                        && onlyOnReads(method, "unknown header '" + name + "': a write takes " + OF_WRITES);
+                        && (!isMisspelt(name)
+                                || onlyOnReads(method, "unknown header '" + name + "': a write takes " + OF_WRITES));
         };
+    }
+
+    /** Was a header of writes meant? Other names may be those of a gateway or an application. */
+    private static boolean isMisspelt(String name) {
+        String word = name.replaceAll("^(x-)?stator|[^a-z]", "");
+        return STEMS_OF_WRITES.stream().anyMatch(stem -> word.startsWith(stem) || isTypoOf(word, stem));
+    }
+
+    /** One letter is wrong, missing or added, or two adjacent ones are swapped. */
+    private static boolean isTypoOf(String word, String right) {
+        int at = Arrays.mismatch(word.toCharArray(), right.toCharArray());
+        String typed = word.substring(at);
+        String meant = right.substring(at);
+        return after(1, typed).equals(after(1, meant))
+                || after(1, typed).equals(meant)
+                || typed.equals(after(1, meant))
+                || meant.length() > 1 && typed.equals("" + meant.charAt(1) + meant.charAt(0) + after(2, meant));
+    }
+
+    private static String after(int letters, String word) {
+        return word.substring(Math.min(letters, word.length()));
     }
 
     private static boolean onlyOnReads(HttpMethod method, String refusal) throws Refused {

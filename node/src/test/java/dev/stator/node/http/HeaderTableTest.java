@@ -21,7 +21,12 @@ class HeaderTableTest extends BothVersions {
         "PUT, Stator-Tll, 60s",
         "PUT, X-Stator-Ttl, 60s",
         "PUT, Stator_Ttl, 60s",
+        "PUT, Stator-Tlt, 60s",
+        "PUT, Stator-Ttl-Seconds, 60",
+        "PUT, Stator-Expiry, 60s",
+        "PUT, Stator-WriteId, a",
         "DELETE, Stator-Contex, c",
+        "DELETE, Stator-Conntext, c",
         "PUT, Range, bytes=0-1",
         "DELETE, Content-Range, bytes 0-1/4",
         "PUT, X-HTTP-Method-Override, DELETE",
@@ -47,6 +52,9 @@ class HeaderTableTest extends BothVersions {
         "GET, range, bytes=0-1, 404",
         "DELETE, stator-ttl, 60s, 204",
         "PUT, stator-siblings, 1, 204",
+        "PUT, x-stator-tenant, a, 204",
+        "PUT, stator, a, 204",
+        "DELETE, stator-request-id, a, 204",
         "PUT, idempotency-key, a, 204",
         "PUT, content-digest, crc32c=:AAAA:, 204"
     })
@@ -96,7 +104,14 @@ class HeaderTableTest extends BothVersions {
 
         assertThat(doors.gateway().writes().get(0).write().sibling(end - 5).expires())
                 .isEqualTo(end);
-        assertProblem(sendWith("PUT", "Stator-Expires", Long.toString(end), "Stator-Ttl", "1h"), 400);
+    }
+
+    @Test
+    void lifetimeGoesBeforeAnEndThatWasCopiedFromAnAnswer() throws Exception {
+        HttpResponse<String> answer = sendWith("PUT", "Stator-Expires", "2020-01-01T00:00:00Z", "Stator-Ttl", "1h");
+
+        assertThat(header(answer, "stator-ignored")).isEqualTo("stator-expires");
+        assertThat(doors.gateway().writes().get(0).write().sibling(5).expires()).isEqualTo(3_600_005);
     }
 
     @Test
