@@ -89,6 +89,6 @@ class LinksIT {
         Awaitility.await("the reason in the status")
                 .atMost(Duration.ofMinutes(2))
                 .untilAsserted(() ->
-                        assertThat(cluster.status().at("/links/0").toString()).contains("CatchingUp", reason));
+                        assertThat(cluster.stator("status").out()).containsPattern("Link to .*CatchingUp.*" + reason));
     }
 }
