@@ -6,6 +6,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,8 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +78,50 @@ class AbandonedWriteIT {
                         .contains("later");
             }
         }
+    }
+
+    /** As Python's httpx does after a timeout. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void http2ClientThatOnlyStopsReadingHasGivenUpToo() throws Exception {
+        try (Cluster cluster = Cluster.up(directory, "");
+                StatorClient other = cluster.clientOf(cluster.node(1));
+                Socket silent = http2(cluster, cluster.node(0))) {
+            Key key = Key.of("a");
+            cluster.signal(0, "STOP");
+            try {
+                silent.getOutputStream().write(deleteFrame("/v1/keys/a"));
+                Nemesis.pause(200);
+                Eventually.of("the later put", () -> other.blocking().put(key, key.bytes()), WriteResult.Written.class);
+            } finally {
+                cluster.signal(0, "CONT");
+            }
+
+            Eventually.within(60, "the dropped delete")
+                    .until(() -> cluster.metric(0, "stator_write_abandoned_total") > 0);
+            assertThat(ChaosUser.bytesIn(other.blocking().get(key))).containsExactly(key.bytes());
+        }
+    }
+
+    /** Sends the preface and empty settings, and waits until the node has begun HTTP/2. */
+    private static Socket http2(Cluster cluster, Cluster.Node node) throws Exception {
+        URI url = URI.create(node.url());
+        SSLSocket socket =
+                (SSLSocket) trusting(cluster.ca()).getSocketFactory().createSocket(url.getHost(), url.getPort());
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream()
+                .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
+        assertThat(socket.getInputStream().read()).isNotNegative();
+        return socket;
+    }
+
+    /** A HEADERS frame that ends stream 1. Its fields are :method, :scheme, :path and :authority (RFC 7541). */
+    private static byte[] deleteFrame(String path) {
+        String fields = "\2\6DELETE\207\4" + (char) path.length() + path + "\1\4cart";
+        return ("\0\0" + (char) fields.length() + "\1\5\0\0\0\1" + fields).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private record Attempt(Key key, HttpClient client, HttpRequest request) {

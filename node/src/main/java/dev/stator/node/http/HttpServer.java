@@ -1,6 +1,7 @@
 package dev.stator.node.http;
 
 import dev.stator.node.kernel.Gateway;
+import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.view.ClusterView;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -183,6 +185,11 @@ public final class HttpServer {
         protected void configurePipeline(ChannelHandlerContext context, String protocol) {
             ChannelPipeline pipeline = context.pipeline();
             if (protocol.equals(ApplicationProtocolNames.HTTP_2)) {
+                Http2Pings pings = new Http2Pings(context.channel());
+                Function<Channel, Supplier<Requester>> clients = stream -> {
+                    Supplier<Requester> socket = watch.clientOn(stream);
+                    return () -> pings.client(socket.get());
+                };
                 pipeline.addLast(
                         new IdleStateHandler(0, 0, IDLE_SECONDS),
                         Http2FrameCodecBuilder.forServer()
@@ -193,19 +200,19 @@ public final class HttpServer {
                                 .decoderEnforceMaxRstFramesPerWindow(CANCELLED_MAX, CANCELLED_SECONDS)
                                 .build(),
                         new Http2MultiplexHandler(Listener.each(stream -> stream.pipeline()
-                                .addLast(new Http2StreamFrameToHttpObjectCodec(true), exchange(true)))),
+                                .addLast(new Http2StreamFrameToHttpObjectCodec(true), exchange(true, clients)))),
+                        pings,
                         new Http2Ending(telemetry));
                 if (isClosing) {
                     pipeline.fireUserEventTriggered(Http2Ending.LEAVE);
                 }
             } else {
-                pipeline.addLast(new IdleStateHandler(0, 0, IDLE_SECONDS), codec(), exchange(false));
+                pipeline.addLast(new IdleStateHandler(0, 0, IDLE_SECONDS), codec(), exchange(false, watch::clientOn));
             }
         }
 
-        private ExchangeHandler exchange(boolean isStream) {
-            return new ExchangeHandler(
-                    router, budgets, maxValueBytes, isStream, () -> isLeaving, date, watch::clientOn);
+        private ExchangeHandler exchange(boolean isStream, Function<Channel, Supplier<Requester>> clients) {
+            return new ExchangeHandler(router, budgets, maxValueBytes, isStream, () -> isLeaving, date, clients);
         }
 
         /** Answers a client that sends HTTP without TLS, before the connection closes. */

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,7 +156,24 @@ class ClientGoneTest {
             client.read(5);
 
             assertThat(checkedClientOfWrite(0)).isEmpty();
-            assertThat(checkedClientOfWrite(1)).isPresent();
+            assertThat(doors.gateway().writes().get(1).client().unseenMillis()).isPresent();
+        }
+    }
+
+    @Test
+    void http2ClientOfAWaitingWriteMustAnswerAPing() throws Exception {
+        doors.gateway().hold();
+        try (RawHttp2 client = doors.connectHttp2()) {
+            client.delete(1, "/v1/keys/a");
+            doors.gateway().awaitHeld();
+            pauseLoopAfter(() -> {});
+
+            Future<OptionalLong> answered = check(0);
+            client.answerPing(client.readControl(RawHttp2.PING));
+            assertThat(answered.get(20, TimeUnit.SECONDS)).isPresent();
+            pauseLoopAfter(() -> {});
+
+            assertThat(checkedClientOfWrite(0)).isEmpty();
         }
     }
 
@@ -174,10 +192,14 @@ class ClientGoneTest {
 
     private OptionalLong checkedClientOfWrite(int index) throws Exception {
         doors.gateway().awaitHeld();
+        return check(index).get(20, TimeUnit.SECONDS);
+    }
+
+    private Future<OptionalLong> check(int index) {
         Requester client = doors.gateway().writes().get(index).client();
         CompletableFuture<OptionalLong> unseen = new CompletableFuture<>();
         client.check(() -> unseen.complete(client.unseenMillis()));
-        return unseen.get(20, TimeUnit.SECONDS);
+        return unseen;
     }
 
     private void releaseOnLoop() throws Exception {
