@@ -8,7 +8,7 @@
 # without a clear answer ("options"), so that the write takes effect once.
 
 quick() {
-  local LC_ALL=C verb=$1 key value data='' endpoint='' ca='' nodes=() request=() given=() write='' answer code
+  local LC_ALL=C verb=$1 key value data='' endpoint='' ca='' nodes=() request=() given=() curl=(curl) write='' answer code
   while shift && [ $# -gt 0 ]; do
     case $1 in
       --data | --endpoint | --ca)
@@ -33,6 +33,11 @@ quick() {
       ;;
     *) return 0 ;;
   esac
+  if [ -n "$write" ]; then # a curl that outlived a killed launcher would keep its write alive
+    curl=(setpriv --pdeathsig KILL)
+    "${curl[@]}" true 2>/dev/null || return 0
+    curl+=(curl)
+  fi
   key=${given[0]}
   case /$key/ in *//* | */./* | */../*) return 0 ;; esac # proxies rewrite such paths
   case $key in base64:* | *\\u*) return 0 ;; esac # may be the name that 'stator keys' prints for another key
@@ -44,7 +49,7 @@ quick() {
   local node
   for node in "${nodes[@]}"; do
     code=0
-    answer=$(curl -q -s --http1.1 --noproxy '*' --globoff --path-as-is --connect-timeout 1 --max-time 1.25 --cacert "$ca" \
+    answer=$(exec "${curl[@]}" -q -s --http1.1 --noproxy '*' --globoff --path-as-is --connect-timeout 1 --max-time 1.25 --cacert "$ca" \
       --capath /dev/null -D - -o "$body" -w '\n%{size_download}\n%{size_request}' ${request[@]+"${request[@]}"} "$node/v1/keys/$key" 2>/dev/null) || code=$?
     [ $code = 7 ] || break # connection refused: the next node
   done

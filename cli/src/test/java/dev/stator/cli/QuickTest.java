@@ -36,9 +36,9 @@ class QuickTest {
 
     @BeforeEach
     void install() throws Exception {
-        assumeThat(Files.isExecutable(Path.of("/usr/bin/curl")))
-                .as("curl is installed")
-                .isTrue();
+        assumeThat(List.of(Path.of("/usr/bin/curl"), Path.of("/usr/bin/setpriv")))
+                .as("curl and setpriv are installed")
+                .allMatch(Files::isExecutable);
         store = new FakeStore(directory);
         Path launcher = Files.createDirectories(directory.resolve("program/launcher"));
         Files.copy(Path.of("src/main/launcher/quick.sh"), launcher.resolve("quick.sh"));
@@ -173,6 +173,24 @@ class QuickTest {
         assertThat(run("bash", "-c", call).out()).startsWith("java ").endsWith("dev.stator.cli.Main get cart\n");
         store.answers(404, PROBLEM, "{\"deleted\":true}");
         assertThat(run("bash", "-c", call).out()).startsWith("java ").endsWith("dev.stator.cli.Main get cart\n");
+    }
+
+    @Test
+    void curlOfAWriteEndsWithAKilledLauncher() throws Exception {
+        Path curl = Files.writeString(
+                Files.createDirectories(directory.resolve("slow")).resolve("curl"),
+                "#!/bin/bash\nexec sleep 30 > connection\n");
+        assertThat(curl.toFile().setExecutable(true)).isTrue();
+
+        Called called = run("bash", "-c", """
+                mkfifo connection
+                PATH=$PWD/slow:$PATH TMPDIR=$PWD bash stator put cart milk &
+                exec < connection
+                kill -KILL $!
+                timeout 20 cat
+                """);
+
+        assertThat(called.exit()).as("the end of the connection").isZero();
     }
 
     /** By default, curl trusts what it finds in /etc/ssl/certs beside the given authority. */
