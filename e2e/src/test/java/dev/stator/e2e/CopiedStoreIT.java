@@ -52,6 +52,9 @@ class CopiedStoreIT {
                     .map(real -> real.stator("get", "cart").out())
                     .containsOnly("milk");
             assertThat(eu.nodes()).isEqualTo(nodes);
+            assertThat(shell.stator("up", "--links", "eu=drill,us", "--original", "--detach")
+                            .err())
+                    .contains("the original of eu still runs");
 
             eu.stator("down").orFail();
             shell.stator("up", "--links", "eu=drill,us", "--original", "--detach")

@@ -100,12 +100,19 @@ public final class LocalLinks {
             String name = entry.path("name").asText();
             ClusterDirectory known = resolve(store.directory(), directories.path(name));
             Optional<String> id = Optional.of(entry.path("clusterId").asText());
-            boolean isNamed = false;
-            for (Store other : stores) {
-                isNamed |= other.directory().isSameAs(known)
-                        || areOriginals && clusterId(other.directory()).equals(id);
+            if (!clusterId(known).equals(id)
+                    || stores.stream().anyMatch(other -> other.directory().isSameAs(known))) {
+                continue;
             }
-            if (!isNamed && clusterId(known).equals(id)) {
+            boolean isReplaced = false;
+            for (Store other : stores) {
+                isReplaced |= areOriginals && clusterId(other.directory()).equals(id);
+            }
+            if (isReplaced && LocalCommands.isRunning(known)) {
+                throw new Failure("the original of " + name + " still runs, and its writes would reach no other store:"
+                        + " stop it with " + known.command("down"));
+            }
+            if (!isReplaced) {
                 throw new Failure(store.name() + " is linked with " + name + " in " + known.root()
                         + ": name that store too, add --original if a copy replaces it,"
                         + " or give it up by deleting its entry in "

@@ -1,10 +1,13 @@
 package dev.stator.cli.local;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Keeps a directory that was copied or moved apart from its original, whose ids, certificates, ports and process ids
@@ -18,6 +21,9 @@ import java.util.SplittableRandom;
  * </ol>
  */
 final class Relocation {
+    /** Reaches the entries of a node's data directory. */
+    private static final int LINK_DEPTH_MAX = 3;
+
     private Relocation() {}
 
     /** Returns where the directory was used last, if that is another place. A symbolic link is no other place. */
@@ -46,6 +52,7 @@ final class Relocation {
         Optional<ClusterDirectory> former = formerPlace(directory);
         Optional<Identity> identity = Identity.read(directory);
         if (former.isPresent() && identity.isPresent()) {
+            requireOwnFiles(directory, former.get());
             record(directory, former.get()); // it may be known from cluster.json only
             LocalLinks.pauseAsCopy(directory, former.get());
             LocalTls.deleteInternodeKeys(directory, identity.get().ports().keySet());
@@ -59,6 +66,25 @@ final class Relocation {
             Documents.delete(directory.clusterFile());
         }
         record(directory, directory);
+    }
+
+    /** A copy keeps symbolic links, as to data on another disk. They then lead to the files of the original. */
+    private static void requireOwnFiles(ClusterDirectory copy, ClusterDirectory original) throws Failure {
+        Path root = copy.realPath();
+        try (Stream<Path> files = Files.walk(root, LINK_DEPTH_MAX)) {
+            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+                Path other = original.root().resolve(root.relativize(link));
+                if (Files.exists(link) && Files.exists(other) && Files.isSameFile(link, other)) {
+                    throw new Failure(
+                            link + " is a symbolic link to " + link.toRealPath() + ", which " + original.root()
+                                    + " uses too: replace the link by a copy of its target, as 'cp -aL' makes it");
+                }
+            }
+        } catch (IOException e) {
+            throw Failure.of("cannot read " + root, e);
+        } catch (UncheckedIOException e) {
+            throw Failure.of("cannot read " + root, new IOException(e.getMessage(), e));
+        }
     }
 
     private static void record(ClusterDirectory directory, ClusterDirectory place) throws Failure {

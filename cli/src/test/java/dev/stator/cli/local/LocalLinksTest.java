@@ -96,6 +96,21 @@ class LocalLinksTest {
     }
 
     @Test
+    void copyThatSharesTheDataOfItsOriginalDoesNotStart() throws Failure, IOException {
+        link("eu", "us");
+        copy("eu", "copy");
+        Path disk = Files.createDirectory(parent.resolve("disk"));
+        Files.createSymbolicLink(parent.resolve("eu/nodes"), disk);
+        Files.createSymbolicLink(parent.resolve("copy/nodes"), disk);
+
+        assertThatThrownBy(() -> Relocation.prepare(directory("copy"))).hasMessageContaining("is a symbolic link to");
+
+        Files.delete(parent.resolve("eu/nodes"));
+        Relocation.prepare(directory("copy"));
+        assertThat(links("copy").has("copy")).isTrue();
+    }
+
+    @Test
     void symbolicLinkIsNoCopy() throws Failure, IOException {
         link("eu", "us");
         List<JsonNode> before = List.of(links("eu"), links("us"));
