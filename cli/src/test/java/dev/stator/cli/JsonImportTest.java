@@ -68,6 +68,15 @@ class JsonImportTest {
         assertThat(keys.values().values()).allMatch(ttl -> ttl.matches("9[0-9]{6}ms"));
     }
 
+    @Test
+    void endBeyondTheLongestLifetimeIsNamedAsTheFileHasIt() {
+        String file = "{\"key\":\"a\",\"value\":\"\",\"expires\":\"9999-12-31T23:59:59Z\"}";
+
+        Called.withInput(file, store.called("import", "-")).says("9999-12-31T23:59:59Z, in more than 3650 days");
+
+        assertThat(keys.values()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [{'key':'a','value':'','ttl':5},{'key':'b','value':'','ttl':6}] | the field 'ttl' is ignored

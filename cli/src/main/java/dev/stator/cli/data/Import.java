@@ -36,6 +36,8 @@ import java.util.function.Supplier;
  * interruption, is the same write; after a delete it is a new one.
  */
 public final class Import {
+    private static final Duration TTL_MAX = Duration.ofDays(3_650);
+
     private final StatorClient client;
     private final boolean replaces;
     private final ProgressLine progress;
@@ -131,7 +133,7 @@ public final class Import {
             WriteOptions options;
             try {
                 options = options(seenBefore, version);
-            } catch (IllegalArgumentException e) { // a content type that is no header
+            } catch (IllegalArgumentException e) { // a content type that is no header, or an end too far away
                 return CompletableFuture.completedFuture(new KeyResult.Refused(String.valueOf(e.getMessage())));
             }
             return client.put(entry.key(), version.value(), options).thenCompose(result -> {
@@ -148,6 +150,11 @@ public final class Import {
     }
 
     private static WriteOptions options(Context seenBefore, Version version) {
+        if (version.expires().isPresent() && !version.isExpired(Instant.now().plus(TTL_MAX))) {
+            throw new IllegalArgumentException(
+                    "it expires at " + version.expires().get() + ", in more than " + TTL_MAX.toDays()
+                            + " days; leave the time out to keep the value for ever");
+        }
         WriteOptions options = WriteOptions.PLAIN
                 .withContext(seenBefore)
                 .withContentType(version.contentType())

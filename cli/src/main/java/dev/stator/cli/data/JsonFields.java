@@ -85,7 +85,9 @@ final class JsonFields {
 
     Optional<Long> seconds(String name) {
         return take(name).map(value -> {
-            if (value.asLong() < 1 || value.asDouble() > SECONDS_MAX || value.isBoolean()) {
+            if (value.asDouble() > SECONDS_MAX) {
+                throw wrong(name, "in seconds rather than milliseconds", value);
+            } else if (value.asLong() < 1 || value.isBoolean()) {
                 throw wrong(name, "a positive number of seconds", value);
             }
             return value.asLong();

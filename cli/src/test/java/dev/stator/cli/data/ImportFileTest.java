@@ -297,7 +297,7 @@ class ImportFileTest {
                 "{\"key\":\"\\ud83d\",\"value\":\"b\"}                         | the text is no Unicode",
                 "{\"key\":\"a\",\"value\":\"\",\"base64\":2}                 | 'base64' must be true or false",
                 "{\"key\":\"a\",\"value\":\"\",\"expiration_ttl\":\"1h\"}    | 'expiration_ttl' must be a positive",
-                "{\"key\":\"a\",\"value\":\"\",\"expiration\":1900000000000} | 'expiration' must be a positive",
+                "{\"key\":\"a\",\"value\":\"\",\"expiration\":1900000000000} | 'expiration' must be in seconds",
                 "{\"after\":\"x\"}                                           | it is the cursor",
                 "{\"key\":\"a\",\"versions\":[]}                               | 'versions' must be a list",
                 "{\"key\":\"a\",\"versions\":[{\"value\":\"b c\"}]}            | 'value' is not in base64: 'b c'",

@@ -19,7 +19,7 @@ final class UnusedInput {
     private static final int NAMES_CHARS_MAX = 100;
     static final int HEADER_BYTES_MAX = NAMES_CHARS_MAX + 50;
     private static final String OF_WRITES = "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, "
-            + "Stator-Expires, Stator-Timeout and Stator-Deadline";
+            + "Stator-Expires, Stator-Timeout, Stator-Deadline, If-Match and If-None-Match";
     private static final List<String> STEMS_OF_WRITES =
             List.of("context", "writeid", "retry", "ttl", "expir", "timeout", "deadline");
 
@@ -61,7 +61,10 @@ final class UnusedInput {
             // a program that copies a key may send all headers of the answer back
             case "stator-siblings", "stator-write", "stator-time", "stator-ignored", "last-modified" -> true;
             case "if-modified-since", "if-unmodified-since", "if-range" -> true;
-            case "expires", "ttl", "x-ttl", "idempotency-key", "content-language", "content-disposition" -> true;
+            case "expires", "idempotency-key", "content-language", "content-disposition" -> true;
+            case "content-transfer-encoding" -> !value.toString().matches("(?i)binary|[78]bit");
+            case "cache-control" -> isPut && value.toString().matches("(?i).*max-age=[1-9].*");
+            case "if-match", "if-none-match" -> false;
             case "range", "content-range" ->
                 onlyOnReads(
                         method,
@@ -69,11 +72,16 @@ final class UnusedInput {
             case "x-http-method-override" ->
                 !method.name().equalsIgnoreCase(value.toString())
                         && onlyOnReads(method, "X-HTTP-Method-Override is not supported: send the method itself");
-            default ->
-                (name.startsWith("stator") || name.startsWith("x-stator"))
-                        && (!isMisspelt(name)
-                                || onlyOnReads(method, "unknown header '" + name + "': a write takes " + OF_WRITES));
+            default -> isUnknown(method, name);
         };
+    }
+
+    private static boolean isUnknown(HttpMethod method, String name) throws Refused {
+        boolean isOurs = name.startsWith("stator") || name.startsWith("x-stator");
+        if (isOurs && isMisspelt(name) || name.startsWith("if") && name.contains("match")) {
+            return onlyOnReads(method, "unknown header '" + name + "': a write takes " + OF_WRITES);
+        }
+        return isOurs || name.equals("ttl") || name.endsWith("-ttl");
     }
 
     /** Was a header of writes meant? Other names may be those of a gateway or an application. */

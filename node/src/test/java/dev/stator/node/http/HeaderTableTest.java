@@ -25,6 +25,8 @@ class HeaderTableTest extends BothVersions {
         "PUT, Stator-Ttl-Seconds, 60",
         "PUT, Stator-Expiry, 60s",
         "PUT, Stator-WriteId, a",
+        "PUT, If_None_Match, *",
+        "PUT, If-Not-Match, *",
         "DELETE, Stator-Contex, c",
         "DELETE, Stator-Conntext, c",
         "PUT, Range, bytes=0-1",
@@ -54,6 +56,9 @@ class HeaderTableTest extends BothVersions {
         "PUT, stator-siblings, 1, 204",
         "PUT, x-stator-tenant, a, 204",
         "PUT, stator, a, 204",
+        "PUT, statr-ttl, 60s, 204",
+        "PUT, cache-control, max-age=60, 204",
+        "PUT, content-transfer-encoding, base64, 204",
         "DELETE, stator-request-id, a, 204",
         "PUT, idempotency-key, a, 204",
         "PUT, content-digest, crc32c=:AAAA:, 204"
