@@ -191,7 +191,8 @@ final class IncomingTransfer {
             merge(next);
             next = null;
         }
-        if (request == null && !isLastAsked && next == null) {
+        // a merge that fails at once may have given the source up
+        if (source != null && request == null && !isLastAsked && next == null) {
             ask(source);
         }
     }

@@ -58,7 +58,7 @@ class DamagedOnTheWayTest {
         throw new AssertionError("no value in " + message);
     }
 
-    private static KeyState damaged(KeyState state) {
+    static KeyState damaged(KeyState state) {
         Version first = state.live().get(0);
         Sibling was = first.sibling();
         Sibling is = new Sibling(

@@ -237,6 +237,28 @@ class TransferStoriesTest {
     }
 
     @Test
+    void copyGoesOnAfterADamagedPageOfASourceThatIsUnreachableByThen() {
+        story.node("1").written(put("v"));
+        story.remove("X");
+        List<Reply.KeyRecord> damaged = List.of(new Reply.KeyRecord(
+                Story.KEY, DamagedOnTheWayTest.damaged(story.node("1").stored())));
+        story.onTheWay(
+                message -> message instanceof Reply.Page page ? new Reply.Page(page.id(), damaged, true) : message);
+        story.hold(Reply.Page.class);
+        see(Phase.JOINT, 2);
+        story.pass(1_000);
+        story.onTheWay(message -> message);
+        story.node("Y").cannotReach("1");
+
+        story.release();
+        story.node("Y").reaches("1");
+        story.pass(5_000);
+
+        assertThat(story.node("Y").isFilled()).isTrue();
+        assertThat(story.node("Y").stored().values()).hasSize(1);
+    }
+
+    @Test
     void joiningOwnerStartsWithItsHintsIfAllOldOwnersAreForcedOut() {
         story.node("1").cannotReach("2", "X");
         story.node("Y").cannotReach("2", "X");
