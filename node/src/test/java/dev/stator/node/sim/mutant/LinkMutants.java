@@ -22,7 +22,7 @@ final class LinkMutants {
                     .foundBy(16)
                     .in("link/OwnerAnswers", "placement.move().isEmpty()", "true"),
             breaking(HELD, "linked owner that is away counts")
-                    .foundBy(31)
+                    .foundBy(114)
                     .in(
                             "link/OwnerAnswers",
                             "return new LinkReply.Failed(\"an owner is away, or has other links\");",

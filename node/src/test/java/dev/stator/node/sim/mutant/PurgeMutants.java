@@ -25,10 +25,10 @@ final class PurgeMutants {
                     .foundBy(993)
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", ""),
             breaking("rule 14: all owners agree", "purge though an owner is silent")
-                    .foundBy(7417)
+                    .foundBy(9233)
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: all owners hold the same tombstones", "purge of what has changed meanwhile")
-                    .foundBy(3236)
+                    .foundBy(3791)
                     .in(
                             "antientropy/Tombstones",
                             "if (LeafSum.of(key.key(), record.state()).equals(key.sum())) {",
@@ -42,16 +42,16 @@ final class PurgeMutants {
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
                     .in("wire/Freshness", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
             breaking("rule 14: each deletion is synced", "drained before the deletion's fsync")
-                    .foundBy(464)
+                    .foundBy(531)
                     .in("handoff/HintBook", DURABLY_GONE, "drain.gone(born);"),
             breaking("rule 14: once every hint is gone", "drained though hints are left")
-                    .foundBy(278)
+                    .foundBy(301)
                     .in(
                             "handoff/Drain",
                             "return oldest == null ? ripe : Math.min(ripe, oldest.getKey());",
                             "return ripe;"),
             breaking("rule 14: once every hint is gone", "hint that could not be read is never counted off")
-                    .foundBy(278)
+                    .foundBy(427)
                     .in(
                             "handoff/HintBook",
                             "if (unread.remove(key)) {",
@@ -63,7 +63,7 @@ final class PurgeMutants {
                             "long born = isNone(before) ? drain.adopted() : before.mark().born();",
                             "long born = drain.adopted();"),
             breaking("rule 14: a node keeps the sweep number that it adopted", "sweep number forgotten by a restart")
-                    .foundBy(4170)
+                    .foundBy(6389)
                     .in(
                             "kernel/NotedSweep",
                             "then.accept(value.isPresent() ? new ByteSource(value.get()).varint() : 0)",
@@ -88,7 +88,7 @@ final class PurgeMutants {
                             "return after.withMark(new Mark.Hint(born, 0));",
                             "return after.withMark(new Mark.Hint(born, 1));"),
             breaking("§5: proof of W owners", "hint BEST_EFFORT with one owner less")
-                    .foundBy(96)
+                    .foundBy(98)
                     .in(
                             "handoff/Delivery",
                             "return count(placement.owners()) >= Math.min(writeQuorum, old)\n"

@@ -16,7 +16,7 @@ final class RecordMutants {
                             "        Pending newest = pending.get(key);\n"
                                     + "        if (newest == null && newest != null) {"),
             breaking("rule 4: a key with a read in flight is taken", "takers do not wait for each other's read")
-                    .foundBy(6)
+                    .foundBy(11)
                     .in("record/Records", "if (queue != null) {", "if (queue == null && queue != null) {")
                     .in("record/Records", "if (changed != null) {", "if (changed == null && changed != null) {"),
             breaking("rule 4: a local read error is never empty", "read error = empty")

@@ -28,7 +28,7 @@ final class VersionMutants {
                     .foundBy(2)
                     .in("version/KeyState", REMEMBERED, "recentWith(KnownWrites.NONE, replaced));"),
             breaking("§1: recent is the union on merge", "recent of one side only")
-                    .foundBy(1)
+                    .foundBy(2)
                     .in(
                             "version/KeyState",
                             "= recentWith(other.recent, replaced);",

@@ -17,10 +17,10 @@ final class WireMutants {
                     .foundBy(7)
                     .in("replica/Replica", "if (!state.isIntact()) {", "if (state == null) {"),
             breaking("row 15: each node checks the values that it gets", "damaged values are answers")
-                    .foundBy(110)
+                    .foundBy(137)
                     .in("kernel/Shard", "? state.state().isIntact()", "? state != null"),
             breaking("row 15: each node checks the values that it gets", "damaged write is coordinated")
-                    .foundBy(9)
+                    .foundBy(11)
                     .in(
                             "coordinator/Coordinator",
                             "if (!request.write().isIntact()) {",

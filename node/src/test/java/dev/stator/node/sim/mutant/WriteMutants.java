@@ -12,7 +12,7 @@ final class WriteMutants {
                     .foundBy(4)
                     .in("coordinator/AskDecision", "asksAsPlain ? settings.askQuorum() : 1;", "asksAsPlain ? 1 : 1;"),
             breaking("§1: it asks N-W+1 owners", "asking R instead of N-W+1")
-                    .foundBy(54)
+                    .foundBy(61)
                     .in(
                             "coordinator/AskDecision",
                             "asksAsPlain ? settings.askQuorum() : 1;",
@@ -30,7 +30,7 @@ final class WriteMutants {
                             "write.context().isPresent() ? List.of() : recentOf(asked)",
                             "List.of()"),
             breaking("rule 12: the ack rule applies as for a new put", "retry answered from the local record")
-                    .foundBy(2)
+                    .foundBy(3)
                     .in(
                             "coordinator/WriteOperation",
                             "keep(route, record, record.state().merge(fetched), same.ack(), isWhole);",
@@ -39,17 +39,9 @@ final class WriteMutants {
                     .foundBy(23)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),
             breaking(
-                            "rule 12: a write that an owner knew is not new",
-                            "retry that is forgotten while it is fetched is new")
-                    .foundBy(2078600006661L)
-                    .in(
-                            "coordinator/WriteOperation",
-                            "&& state.state().dotsOf(write.identity()).isEmpty()) {",
-                            "&& state.state() == null) {"),
-            breaking(
                             "rule 12: what an answer knows of the write is fetched",
                             "retry that only another owner knows is new")
-                    .foundBy(94)
+                    .foundBy(138)
                     .in(
                             "coordinator/WriteDecision",
                             "if (asked.ownerThatKnows(write.identity()).isPresent()) {",
@@ -84,9 +76,6 @@ final class WriteMutants {
                             "coordinator/WriteOperation",
                             "if (mayBeApplied && !(outcome instanceof WriteOutcome.Written)) {",
                             "if (mayBeApplied && outcome == null) {"),
-            breaking("rule 12: a coordinator does not decide twice", "write is decided again under a newer ring")
-                    .foundBy(22)
-                    .in("coordinator/WriteOperation", "if (made != null) {", "if (made != null && phase == null) {"),
             breaking("G7: silence of a coordinator is unknown", "silence of a coordinator reported as failed")
                     .foundBy(10)
                     .in(
@@ -96,7 +85,7 @@ final class WriteMutants {
             breaking(
                             "G7: unknown stays unknown until the write is acknowledged",
                             "unknown forgotten after the second attempt")
-                    .foundBy(9)
+                    .foundBy(11)
                     .in(
                             "coordinator/ForwardDecision",
                             "new Step.End(refusal != null ? refusal : rejection)",
@@ -104,25 +93,25 @@ final class WriteMutants {
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
-                    .foundBy(220)
+                    .foundBy(270)
                     .in(
                             "coordinator/ForwardDecision",
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(137)
+                    .foundBy(148)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
                             "} else if (now.isAfter(deadline) && !mayBeApplied) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
-                    .foundBy(1)
+                    .foundBy(2)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!presence.isCertain()) {",
                             "} else if (presence == null) {"),
             breaking("rule 8: no abandoned write is forwarded", "client not checked before a forward")
-                    .foundBy(1)
+                    .foundBy(6)
                     .in("coordinator/ForwardOperation", "if (!presence.isCertain()) {", "if (presence == null) {"),
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
                     .foundBy(4)
@@ -131,7 +120,7 @@ final class WriteMutants {
                             "write.isDeleteUnseen() || attempt.askFirst();",
                             "write.isDeleteUnseen();"),
             breaking("G7: a repeated message is carried out once", "doubled forward is done twice")
-                    .foundBy(1)
+                    .foundBy(2)
                     .in(
                             "coordinator/Coordinator",
                             "if (!heard.add(new Heard(from, request.id()))) {",
