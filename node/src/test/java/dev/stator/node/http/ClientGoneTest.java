@@ -156,7 +156,10 @@ class ClientGoneTest {
             client.read(5);
 
             assertThat(checkedClientOfWrite(0)).isEmpty();
-            assertThat(doors.gateway().writes().get(1).client().unseenMillis()).isPresent();
+            pauseLoopAfter(() -> {}); // so that the check needs a PING, however quick the machine is
+            Future<OptionalLong> other = check(1);
+            client.answerPing(client.readControl(RawHttp2.PING));
+            assertThat(other.get(20, TimeUnit.SECONDS)).isPresent();
         }
     }
 
