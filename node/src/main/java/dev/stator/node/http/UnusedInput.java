@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Finds the parts of a request that ask for something which the node does not do. A write is refused if it might
@@ -22,6 +23,8 @@ final class UnusedInput {
             + "Stator-Expires, Stator-Timeout, Stator-Deadline, If-Match and If-None-Match";
     private static final List<String> STEMS_OF_WRITES =
             List.of("context", "writeid", "retry", "ttl", "expir", "timeout", "deadline");
+    private static final Pattern UNENCODED = Pattern.compile("(?i)binary|[78]bit");
+    private static final Pattern WITH_MAX_AGE = Pattern.compile("(?i).*max-age=[1-9].*");
 
     private UnusedInput() {}
 
@@ -62,8 +65,8 @@ final class UnusedInput {
             case "stator-siblings", "stator-write", "stator-time", "stator-ignored", "last-modified" -> true;
             case "if-modified-since", "if-unmodified-since", "if-range" -> true;
             case "expires", "idempotency-key", "content-language", "content-disposition" -> true;
-            case "content-transfer-encoding" -> !value.toString().matches("(?i)binary|[78]bit");
-            case "cache-control" -> isPut && value.toString().matches("(?i).*max-age=[1-9].*");
+            case "content-transfer-encoding" -> !UNENCODED.matcher(value).matches();
+            case "cache-control" -> isPut && WITH_MAX_AGE.matcher(value).matches();
             case "if-match", "if-none-match" -> false;
             case "range", "content-range" ->
                 onlyOnReads(
