@@ -160,13 +160,11 @@ class QuickTest {
     /** As that of a snap, which has a /tmp of its own. */
     @Test
     void aCurlThatWritesElsewhereIsNotTrusted() throws Exception {
-        Path curl = Files.writeString(
-                Files.createDirectories(directory.resolve("snap")).resolve("curl"), """
+        curlIn("snap", """
                 #!/bin/bash
                 for word; do case $word in /tmp/*) words+=(/dev/null) ;; *) words+=("$word") ;; esac; done
                 exec /usr/bin/curl "${words[@]}"
                 """);
-        assertThat(curl.toFile().setExecutable(true)).isTrue();
         store.answers(200, "text/plain", "milk");
         String call = "PATH=$PWD/snap:$PATH TMPDIR=/tmp ./stator get cart";
 
@@ -177,10 +175,7 @@ class QuickTest {
 
     @Test
     void curlOfAWriteEndsWithAKilledLauncher() throws Exception {
-        Path curl = Files.writeString(
-                Files.createDirectories(directory.resolve("slow")).resolve("curl"),
-                "#!/bin/bash\nexec sleep 30 > connection\n");
-        assertThat(curl.toFile().setExecutable(true)).isTrue();
+        curlIn("slow", "#!/bin/bash\nexec sleep 30 > connection\n");
 
         Called called = run("bash", "-c", """
                 mkfifo connection
@@ -196,10 +191,7 @@ class QuickTest {
     /** By default, curl trusts what it finds in /etc/ssl/certs beside the given authority. */
     @Test
     void theGivenAuthorityIsTheOnlyOne() throws Exception {
-        Path curl = Files.writeString(
-                Files.createDirectories(directory.resolve("loud")).resolve("curl"),
-                "#!/bin/bash\necho \"$@\" > asked\n");
-        assertThat(curl.toFile().setExecutable(true)).isTrue();
+        curlIn("loud", "#!/bin/bash\necho \"$@\" > asked\n");
 
         assertThat(run("bash", "-c", "PATH=$PWD/loud:$PATH ./stator get cart").out())
                 .startsWith("java ");
@@ -236,6 +228,11 @@ class QuickTest {
     @Test
     void aWrongJavaHomeIsNamed() throws Exception {
         run("bash", "-c", "JAVA_HOME=/nope ./stator status").isError(1).says("JAVA_HOME is '/nope'");
+    }
+
+    private void curlIn(String folder, String script) throws IOException {
+        Path curl = Files.createDirectories(directory.resolve(folder)).resolve("curl");
+        assertThat(Files.writeString(curl, script).toFile().setExecutable(true)).isTrue();
     }
 
     private void cluster(String... urls) throws IOException {
