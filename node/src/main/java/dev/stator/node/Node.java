@@ -11,6 +11,8 @@ import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Life;
+import dev.stator.node.port.BackgroundBudget;
+import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
@@ -124,6 +126,7 @@ final class Node {
         GatedNetwork gatedNetwork = new GatedNetwork();
         ByteBudget values = new SharedBudget(capacity.valueBytes());
         ByteBudget copies = new SharedBudget(capacity.copyBytes());
+        BackgroundBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
         for (EventExecutor executor : loops) {
             NettyLoop loop = new NettyLoop((EventLoop) executor, onFatal);
             int index = seats.size();
@@ -135,7 +138,8 @@ final class Node {
                     new SystemRandomness(),
                     telemetry,
                     values,
-                    copies);
+                    copies,
+                    new BackgroundPace(loop, background));
             Shard shard = new Shard(shardConfig(index), doors);
             shards.add(shard);
             ports.add(doors);
@@ -277,7 +281,6 @@ final class Node {
                 OPERATIONS_MAX,
                 config.hintBytesMax() / config.shards(),
                 config.maxConcurrentTransfers(),
-                config.targetP99Millis(),
                 config.lifetimes());
     }
 

@@ -21,14 +21,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the owners of this shard's partitions equal, all the time (PROTOCOL §5, Dynamo §4.7):
  *
  * <ol>
- *   <li>{@link Rounds} chooses the next partition and owner to compare, and {@link Pace} the pause. One {@link
+ *   <li>{@link Rounds} chooses the next partition and owner to compare, and the pause. One {@link
  *       Exchange} runs at a time.
  *   <li>Leaves that seem to differ are compared again after {@value #SUSPICION_MILLIS} ms. Other exchanges run
  *       meanwhile.
@@ -64,7 +63,7 @@ public final class AntiEntropy {
     private final Settings settings;
     private final Clock clock;
     private final Timers timers;
-    private final LongSupplier latencyMillis;
+
     private final TreeContext context;
     private final TreeAnswers answers;
     private final Rounds rounds;
@@ -75,17 +74,14 @@ public final class AntiEntropy {
     private final Deque<Suspicion> suspicions = new ArrayDeque<>();
     private @Nullable ClusterView view;
     private Timers.@Nullable Timer timer;
-    private Clock.Ticks due;
+
     private boolean isRunning;
-    private long lagMillis;
+
     private long writes; // when the last pause began
     private OptionalLong sweepNumber = OptionalLong.empty();
     private volatile int pairsDue; // written on the loop alone
 
-    /**
-     * @param ownReplica the replica of this shard
-     * @param latencyMillis the recent p95 latency of replicas
-     */
+    /** @param ownReplica the replica of this shard */
     public AntiEntropy(
             Settings settings,
             Ports ports,
@@ -94,12 +90,11 @@ public final class AntiEntropy {
             LeafTable leaves,
             Horizon horizon,
             LinkedOwners linked,
-            BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica,
-            LongSupplier latencyMillis) {
+            BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         this.settings = settings;
         this.clock = ports.clock();
         this.timers = ports.timers();
-        this.latencyMillis = latencyMillis;
+
         this.context = new TreeContext(
                 settings.self(),
                 settings.partitions(),
@@ -117,16 +112,9 @@ public final class AntiEntropy {
         this.healing = new Healing(context, timers, settings.writeQuorum());
         this.tombstones = new Tombstones(context, timers);
         this.check = new TreeCheck(
-                context,
-                leaves,
-                timers,
-                this::pace,
-                healing::add,
-                tombstones,
-                clockPruning,
-                settings.tombstoneMillis());
+                context, leaves, timers, healing::add, tombstones, clockPruning, settings.tombstoneMillis());
+
         records.reportDamage(healing::add);
-        this.due = clock.monotonic();
     }
 
     /** Takes a changed view. The first one starts the exchanges. */
@@ -194,20 +182,16 @@ public final class AntiEntropy {
             writes = written;
             rounds.written();
         }
-        long usual = rounds.isCalm() ? Pace.CALM_PAUSE_MILLIS : pace().pauseMillis(rounds.owned(), rounds.isAnyDue());
-        long millis = Math.min(Math.max(1, untilRipe), usual);
-        due = now.plusMillis(millis);
-        timer = timers.after(millis, this::resume);
-    }
 
-    private Pace pace() {
-        return new Pace(lagMillis, latencyMillis.getAsLong());
+        long millis = Math.min(Math.max(1, untilRipe), rounds.pauseMillis());
+
+        timer = timers.after(millis, this::resume);
     }
 
     private void resume() {
         timer = null;
         Clock.Ticks now = clock.monotonic();
-        lagMillis = due.millisUntil(now);
+
         Suspicion oldest = suspicions.peek();
         if (oldest != null && !oldest.ripe().isAfter(now)) {
             suspicions.remove();
@@ -225,7 +209,7 @@ public final class AntiEntropy {
 
     private void run(Exchange exchange) {
         isRunning = true;
-        exchange.resume(pace(), outcome -> {
+        exchange.resume(outcome -> {
             isRunning = false;
             ended(exchange, outcome);
             pause();

@@ -50,7 +50,7 @@ final class Exchange {
     private final long begun;
     private final Fence fence;
     private @Nullable SortedSet<Integer> suspects;
-    private Pace pace = new Pace(0, 0);
+
     private Consumer<Outcome> then = outcome -> {};
 
     private Optional<Key> after = Optional.empty();
@@ -78,8 +78,8 @@ final class Exchange {
     }
 
     /** Begins, or resumes after {@link Outcome#SUSPECT}. {@code whenOver} runs later. */
-    void resume(Pace now, Consumer<Outcome> whenOver) {
-        pace = now;
+    void resume(Consumer<Outcome> whenOver) {
+
         then = whenOver;
         context.leaves().read(pair.partition(), read -> {
             if (read instanceof Storage.Leaves.Found found) {
@@ -165,7 +165,7 @@ final class Exchange {
     }
 
     private void repair(SortedSet<Integer> leaves) {
-        while (repairing < pace.repairsAtOnce() && !toRepair.isEmpty()) {
+        while (repairing < (context.ports().pace().isBusy() ? 1 : 8) && !toRepair.isEmpty()) {
             repairing++;
             repaired++;
             new KeyRepair(context, fence, pair.peer(), toRepair.remove(), outcome -> {

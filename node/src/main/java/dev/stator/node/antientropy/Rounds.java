@@ -26,6 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class Rounds {
     record Pair(int partition, StoreId peer) {}
 
+    /** An idle shard compares each of its partitions with one owner in about this time. */
+    private static final long ROUND_MILLIS = 15_000;
+    /** The pause while all owners were equal, and neither a record nor a leaf has changed since. */
+    private static final long CALM_PAUSE_MILLIS = 5_000;
+
+    private static final long PAUSE_MILLIS_MIN = 5;
+    private static final long PAUSE_MILLIS_MAX = 2_000;
+
     private final int shard;
     private final int shards;
     private final Map<Pair, Long> due = new LinkedHashMap<>(); // and the number of the change that made them due
@@ -105,6 +113,15 @@ final class Rounds {
             }
         }
         return peers;
+    }
+
+    /** The pause before the next exchange. */
+    long pauseMillis() {
+        if (isCalm()) {
+            return CALM_PAUSE_MILLIS;
+        }
+        long pause = isAnyDue() ? PAUSE_MILLIS_MIN : ROUND_MILLIS / Math.max(1, owned.size());
+        return Math.min(PAUSE_MILLIS_MAX, Math.max(PAUSE_MILLIS_MIN, pause));
     }
 
     int owned() {

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +56,7 @@ final class TreeCheck {
     private final TreeContext context;
     private final LeafTable leaves;
     private final Timers timers;
-    private final Supplier<Pace> pace;
+
     private final Consumer<Key> healing;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
@@ -76,7 +75,6 @@ final class TreeCheck {
             TreeContext context,
             LeafTable leaves,
             Timers timers,
-            Supplier<Pace> pace,
             Consumer<Key> healing,
             Tombstones tombstones,
             ClockPruning clockPruning,
@@ -87,7 +85,7 @@ final class TreeCheck {
         this.pausesBetweenPasses = Math.max(1, Math.min(PASS_PAUSE_MILLIS, tombstoneMillis / 2) / PAUSE_MILLIS);
         this.leaves = leaves;
         this.timers = timers;
-        this.pace = pace;
+
         this.healing = healing;
     }
 
@@ -112,7 +110,7 @@ final class TreeCheck {
     }
 
     private void pause(long millis) {
-        timers.after(pace.get().isBusy() ? BUSY_FACTOR * millis : millis, this::resume);
+        timers.after(context.ports().pace().isBusy() ? BUSY_FACTOR * millis : millis, this::resume);
     }
 
     private void resume() {

@@ -8,6 +8,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
@@ -39,14 +40,12 @@ import java.util.function.Consumer;
  */
 public final class Coordinator {
     private static final int HEARD_MAX = 1024;
-    private static final long USED_NANOS = 1_000_000_000;
 
     private record Heard(StoreId from, RequestId id) {}
 
     private final OperationContext context;
     private final Set<Heard> heard = new LinkedHashSet<>();
-    private final RecentLatency users = new RecentLatency(99, 0);
-    private long lastEndedNanos;
+    private final BackgroundPace pace;
 
     /**
      * @param ownReplica the replica of this shard. A node that coordinates during its own move keeps two records of a
@@ -62,6 +61,7 @@ public final class Coordinator {
             Calls calls,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         context = new OperationContext(settings, ports, records, hints, versioning, horizon, calls, ownReplica);
+        pace = ports.pace();
     }
 
     public void viewChanged(ClusterView view) {
@@ -76,11 +76,6 @@ public final class Coordinator {
     /** Brings a state from a linked store to its owners. {@code then} may run inside the call. */
     public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
         new Arrival(context, record, then).start(timeoutMillis);
-    }
-
-    /** The recent p95 latency of replicas, from 5 to 200 ms; 0 while no operation is under way. */
-    public long latencyMillis() {
-        return context.limit.underWay() == 0 ? 0 : context.hedgeMillis();
     }
 
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {
@@ -106,15 +101,10 @@ public final class Coordinator {
                 .start();
     }
 
-    /** The recent p99 latency of users' requests to this shard; 0 if none has ended for a second. */
-    public long userLatencyMillis() {
-        return nowNanos() - lastEndedNanos > USED_NANOS ? 0 : users.millis(1, Long.MAX_VALUE);
-    }
-
     private void ended(AdmissionLimit.Kind kind, long began) {
-        lastEndedNanos = nowNanos();
-        users.add(lastEndedNanos - began);
-        context.limit.ended(kind, began, lastEndedNanos);
+        long now = nowNanos();
+        pace.served(now - began, now);
+        context.limit.ended(kind, began, now);
     }
 
     private long nowNanos() {

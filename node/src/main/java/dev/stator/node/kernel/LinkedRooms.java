@@ -41,11 +41,6 @@ record LinkedRooms(Records records, HintBook hints, Coordinator coordinator, Ant
     }
 
     @Override
-    public long userLatencyMillis() {
-        return coordinator.userLatencyMillis();
-    }
-
-    @Override
     public int usersUnderWay() {
         return coordinator.underWay();
     }

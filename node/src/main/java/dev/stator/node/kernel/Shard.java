@@ -146,8 +146,7 @@ public final class Shard {
                 leaves,
                 horizon,
                 new OwnersOfLinks(),
-                replica::serve,
-                coordinator::latencyMillis);
+                replica::serve);
         this.transfers = new Transfers(
                 new Transfers.Settings(
                         config.self(),
@@ -155,15 +154,12 @@ public final class Shard {
                         config.count(),
                         settings.partitions(),
                         settings.writeQuorum(),
-                        config.targetP99Millis(),
                         config.lifetimes().leftoverMillis()),
                 ports,
                 calls,
                 new MovingRecords(settings.partitions(), records, replica, antiEntropy, calls),
-                coordinator::userLatencyMillis,
                 replica::resume);
-        this.listing =
-                new Listing(ports, calls, settings.partitions(), settings.readQuorum(), coordinator::latencyMillis);
+        this.listing = new Listing(ports, calls, settings.partitions(), settings.readQuorum());
         this.links = new Links(
                 new Links.Settings(
                         settings.clusterId(),

@@ -13,7 +13,6 @@ import dev.stator.ring.StoreId;
  * @param cacheBytes memory for the record cache
  * @param operationsMax how many users' operations may be under way before more are refused
  * @param transfersMax how many partitions are copied to the node at a time, over all shards
- * @param targetP99Millis the p99 latency of users' requests above which these copies slow down
  * @param hintBytesMax how many bytes of hints this shard may keep
  */
 public record ShardConfig(
@@ -27,7 +26,7 @@ public record ShardConfig(
         int operationsMax,
         long hintBytesMax,
         int transfersMax,
-        int targetP99Millis,
+
         Lifetimes lifetimes) {
 
     private static final long SIBLING_BYTES_MIN = 16L << 20;

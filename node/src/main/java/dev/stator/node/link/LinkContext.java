@@ -46,7 +46,7 @@ final class LinkContext {
         this.ports = ports;
         this.calls = calls;
         this.shard = shard;
-        this.pace = new BackgroundPace(ports.clock(), ports.timers(), shard::userLatencyMillis);
+        this.pace = ports.pace();
     }
 
     /** Monotonic milliseconds. */
@@ -71,7 +71,7 @@ final class LinkContext {
     }
 
     boolean hasUsers() {
-        return shard.userLatencyMillis() > 0;
+        return pace.hasUsers();
     }
 
     LinkProfile profile() {

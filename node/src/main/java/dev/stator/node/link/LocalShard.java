@@ -24,8 +24,5 @@ public interface LocalShard {
     /** A number that grows with each change of a record. */
     long recordWrites();
 
-    /** The recent p99 latency of users' requests; 0 if there were none for a second. */
-    long userLatencyMillis();
-
     int usersUnderWay();
 }

@@ -6,14 +6,12 @@ import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.WriteOutcome;
-import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.view.ClusterView;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +34,12 @@ public final class Listing {
     /**
      * @param partitions of the store
      * @param readQuorum R
-     * @param latencyMillis the recent p95 latency of replicas
      */
-    public Listing(Ports ports, Calls calls, int partitions, int readQuorum, LongSupplier latencyMillis) {
+    public Listing(Ports ports, Calls calls, int partitions, int readQuorum) {
         this.ports = ports;
         this.partitions = partitions;
         this.readQuorum = readQuorum;
-        this.server = new KeyServer(
-                ports.storage(), ports.clock(), new BackgroundPace(ports.clock(), ports.timers(), latencyMillis));
+        this.server = new KeyServer(ports.storage(), ports.clock(), ports.pace());
         this.context = new StretchOperation.ListingContext(ports, calls, server, readQuorum);
     }
 

@@ -1,63 +1,94 @@
 package dev.stator.node.port;
 
-import java.util.function.LongSupplier;
+import java.util.OptionalLong;
 
 /**
- * Slows long work down while users wait too long for this node, but never stops it. The work runs in small steps, so
- * that requests are served between two. One loop.
+ * Paces all background work of one shard by the {@link BackgroundBudget} of its node: repairs, moves, links, lists and
+ * the background pass. The work runs in small steps, so that requests are served between two.
+ *
+ * <p>A request is slow if it takes longer than the target, or clearly longer than the p99 without background work. The
+ * target also says what is clearly longer: a target of 50 ms allows 50 % more, and one of 500 ms 500 %. One loop.
  */
 public final class BackgroundPace {
     private static final long BUSY_PAUSE_MILLIS = 10;
+    /** A small record costs as much processor time as one of this size. */
+    private static final long RECORD_BYTES_MIN = 1 << 10;
 
-    /** A pause of this length after each KiB, or after each smaller record, leaves most of the time to users. */
-    private static final long BUSY_PAUSE_MICROS = 150;
+    private static final int PAGE_BYTES_MIN = 32 << 10;
+    private static final int PAGE_BYTES_MAX = 1 << 20;
+    private static final int PAGES_PER_SECOND = 100;
+    private static final long REPORT_NANOS = 50_000_000;
+    private static final long SLACK_NANOS_MIN = 1_000_000;
+    /** A target of this length allows twice the usual latency. */
+    private static final double DOUBLING_TARGET_NANOS = 100e6;
 
-    private static final long LAG_MILLIS_MAX = 20;
-    private static final int LATENCY_MILLIS_MAX = 50;
-
-    private final Clock clock;
     private final Timers timers;
-    private final LongSupplier latencyMillis;
-    private final int latencyMillisMax;
-    private long lagMillis;
+    private final BackgroundBudget budget;
+    private final UsualLatency usual = new UsualLatency();
+    private long slowNanos;
+    private boolean isQuiet = true;
+    private OptionalLong reportedAt = OptionalLong.empty();
+    private int requests;
+    private int slow;
 
-    /** @param latencyMillis the recent p95 latency of replicas */
-    public BackgroundPace(Clock clock, Timers timers, LongSupplier latencyMillis) {
-        this(clock, timers, latencyMillis, LATENCY_MILLIS_MAX);
-    }
-
-    /** @param latencyMillisMax the latency above which the work slows down */
-    public BackgroundPace(Clock clock, Timers timers, LongSupplier latencyMillis, int latencyMillisMax) {
-        this.clock = clock;
+    public BackgroundPace(Timers timers, BackgroundBudget budget) {
         this.timers = timers;
-        this.latencyMillis = latencyMillis;
-        this.latencyMillisMax = latencyMillisMax;
+        this.budget = budget;
+        this.slowNanos = budget.targetNanos();
     }
 
-    private boolean isBusy() {
-        return lagMillis > LAG_MILLIS_MAX || latencyMillis.getAsLong() > latencyMillisMax;
+    /** A user's request has ended after that long. */
+    public void served(long nanos, long nowNanos) {
+        requests++;
+        slow += nanos > slowNanos ? 1 : 0;
+        if (isQuiet) {
+            usual.add(nanos);
+        }
+        if (reportedAt.isEmpty() || nowNanos - reportedAt.getAsLong() >= REPORT_NANOS) {
+            reportedAt = OptionalLong.of(nowNanos);
+            report();
+        }
     }
 
-    /** Runs the next step after other work, and a little later while users wait. */
+    private void report() {
+        budget.observed(requests, slow);
+        requests = 0;
+        slow = 0;
+        isQuiet = budget.isQuiet();
+        long target = budget.targetNanos();
+        long p99 = usual.p99Nanos().orElse(target);
+        slowNanos = Math.min(target, p99 + Math.max(SLACK_NANOS_MIN, (long) (p99 * (target / DOUBLING_TARGET_NANOS))));
+    }
+
+    /** Has this node served users in the last second? */
+    public boolean hasUsers() {
+        return budget.bytesPerSecond() != BackgroundBudget.UNLIMITED;
+    }
+
+    /** Do users wait too long for this node? */
+    public boolean isBusy() {
+        return budget.isBusy();
+    }
+
+    /** The size of a step that delays users little. */
+    public Storage.PageLimit page(int entriesMax) {
+        long bytes = Math.max(PAGE_BYTES_MIN, Math.min(PAGE_BYTES_MAX, budget.bytesPerSecond() / PAGES_PER_SECOND));
+        long entries = bytes == PAGE_BYTES_MAX ? entriesMax : Math.min(entriesMax, bytes / RECORD_BYTES_MIN);
+        return new Storage.PageLimit((int) entries, (int) bytes);
+    }
+
+    /** Runs a step that costs the budget nothing after other work, and a little later while users wait. */
     public void next(Runnable step) {
-        after(isBusy() ? BUSY_PAUSE_MILLIS : 0, step);
+        timers.after(isBusy() ? BUSY_PAUSE_MILLIS : 0, step);
     }
 
     /**
-     * Runs the next step after other work. While users wait, the pause is as long as the last step was large.
+     * Runs the next step once the budget has paid for the last one.
      *
      * @param records the number of records in the last step
      * @param bytes the size of their values
      */
     public void next(int records, long bytes, Runnable step) {
-        after(isBusy() ? Math.max(records, bytes >> 10) * BUSY_PAUSE_MICROS / 1_000 : 0, step);
-    }
-
-    private void after(long pause, Runnable step) {
-        Clock.Ticks due = clock.monotonic().plusMillis(pause);
-        timers.after(pause, () -> {
-            lagMillis = due.millisUntil(clock.monotonic());
-            step.run();
-        });
+        timers.after(budget.spend(Math.max(records * RECORD_BYTES_MIN, bytes)), step);
     }
 }

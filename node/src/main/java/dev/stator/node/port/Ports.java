@@ -5,6 +5,7 @@ package dev.stator.node.port;
  *
  * @param values what the gets of all shards of the node may hold of large values
  * @param copies what all its replicas may hold of copies that are not durable yet
+ * @param pace of this shard's background work
  */
 public record Ports(
         Clock clock,
@@ -14,4 +15,5 @@ public record Ports(
         Randomness randomness,
         Telemetry telemetry,
         ByteBudget values,
-        ByteBudget copies) {}
+        ByteBudget copies,
+        BackgroundPace pace) {}

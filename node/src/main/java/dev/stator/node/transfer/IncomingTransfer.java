@@ -6,7 +6,6 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.TransferProgress;
-import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Span;
@@ -43,8 +42,7 @@ import org.jspecify.annotations.Nullable;
  * One loop.
  */
 final class IncomingTransfer {
-    record TransferContext(
-            Ports ports, Calls calls, LocalRecords records, BackgroundPace pace, int partitions, int writeQuorum) {}
+    record TransferContext(Ports ports, Calls calls, LocalRecords records, int partitions, int writeQuorum) {}
 
     private static final int PAGE_TIMEOUT_MILLIS = 9_000;
     private static final long RETRY_MILLIS = 500;
@@ -296,7 +294,7 @@ final class IncomingTransfer {
             context.records().sync();
             endPageIfMerged();
         } else {
-            context.pace().next(merged, mergedBytes, () -> mergeSome(mine));
+            context.ports().pace().next(merged, mergedBytes, () -> mergeSome(mine));
         }
     }
 
@@ -323,7 +321,7 @@ final class IncomingTransfer {
             context.ports().storage().write(List.of(note().change(partition)), Storage.Progress.UNWATCHED);
         }
         progressed.run();
-        context.pace().next(0, 0, this::resume);
+        context.ports().timers().after(0, this::resume);
     }
 
     private PartitionNote note() {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * One loop.
  */
 final class PageServer {
-    private static final Storage.PageLimit PAGE = new Storage.PageLimit(Reply.Page.RECORDS_MAX, 1 << 20);
+    private static final int PAGE_BYTES_MAX = 1 << 20;
 
     private final Storage storage;
     private final LocalRecords records;
@@ -60,7 +60,8 @@ final class PageServer {
         int partitions = view == null ? 0 : view.ring().partitions();
         Span span = Span.of(request.partition(), partitions);
         Key after = request.after().orElse(null);
-        storage.scan(Table.RECORDS, span, after, PAGE, scan -> read(request, scan, answer));
+        storage.scan(
+                Table.RECORDS, span, after, pace.page(Reply.Page.RECORDS_MAX), scan -> read(request, scan, answer));
     }
 
     private Reply.@Nullable Reason reasonAgainst(PageRequest request) {
@@ -123,7 +124,7 @@ final class PageServer {
                 return readable;
             }
             bytes += found.record().state().valueBytes();
-            if (bytes > PAGE.bytesMax() && !readable.isEmpty()) {
+            if (bytes > PAGE_BYTES_MAX && !readable.isEmpty()) {
                 return readable;
             }
             readable.add(new Reply.KeyRecord(entry.key(), found.record().state()));

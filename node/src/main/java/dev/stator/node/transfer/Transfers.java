@@ -4,7 +4,6 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TransferProgress;
-import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,17 +40,9 @@ public final class Transfers {
      * @param shard partition p belongs to it if p mod {@code shards} is {@code shard}
      * @param partitions of the store
      * @param writeQuorum W
-     * @param latencyMillisMax the latency of users' requests above which transfers slow down
      * @param leftoverMillis how long data is kept after its partition has moved away
      */
-    public record Settings(
-            StoreId self,
-            int shard,
-            int shards,
-            int partitions,
-            int writeQuorum,
-            int latencyMillisMax,
-            long leftoverMillis) {}
+    public record Settings(StoreId self, int shard, int shards, int partitions, int writeQuorum, long leftoverMillis) {}
 
     /**
      * The state of the transfers to this shard.
@@ -117,25 +107,19 @@ public final class Transfers {
     private boolean isAsking;
 
     /**
-     * @param latencyMillis the recent p99 latency of users' requests
      * @param entered runs when requests for a partition no longer have to wait
      */
-    public Transfers(
-            Settings settings,
-            Ports ports,
-            Calls calls,
-            LocalRecords records,
-            LongSupplier latencyMillis,
-            Runnable entered) {
+    public Transfers(Settings settings, Ports ports, Calls calls, LocalRecords records, Runnable entered) {
+
         this.settings = settings;
         this.timers = ports.timers();
         this.storage = ports.storage();
         this.records = records;
         this.entered = entered;
-        BackgroundPace pace = new BackgroundPace(ports.clock(), timers, latencyMillis, settings.latencyMillisMax());
+
         this.context = new IncomingTransfer.TransferContext(
-                ports, calls, records, pace, settings.partitions(), settings.writeQuorum());
-        this.server = new PageServer(storage, records, pace);
+                ports, calls, records, settings.partitions(), settings.writeQuorum());
+        this.server = new PageServer(storage, records, ports.pace());
         this.leftovers = new DepartedPartitions(
                 ports.clock(),
                 timers,

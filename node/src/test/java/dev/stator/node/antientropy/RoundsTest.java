@@ -178,15 +178,15 @@ class RoundsTest {
     }
 
     @Test
-    void paceIsSlowerWhileUsersWaitAndNeverStandsStill() {
-        assertThat(new Pace(0, 5).pauseMillis(8, false)).isEqualTo(1875);
-        assertThat(new Pace(0, 5).pauseMillis(1000, false)).isEqualTo(15);
-        assertThat(new Pace(0, 5).pauseMillis(0, false)).isEqualTo(2000);
-        assertThat(new Pace(0, 5).pauseMillis(8, true)).isEqualTo(5);
-        assertThat(new Pace(21, 5).pauseMillis(1000, false)).isEqualTo(120);
-        assertThat(new Pace(0, 51).pauseMillis(8, true)).isEqualTo(40);
-        assertThat(new Pace(1000, 1000).pauseMillis(1, false)).isEqualTo(2000);
-        assertThat(new Pace(1000, 1000).repairsAtOnce()).isEqualTo(1);
+    void duePairsAreComparedWithoutTheUsualPause() {
+        rounds.viewChanged(VIEW);
+        assertThat(rounds.pauseMillis()).isEqualTo(5);
+
+        finishedNext(rounds.due());
+        assertThat(rounds.pauseMillis()).isEqualTo(5_000);
+
+        rounds.written();
+        assertThat(rounds.pauseMillis()).isEqualTo(2_000);
     }
 
     private List<Pair> finishedNext(int count) {

@@ -1,5 +1,6 @@
 package dev.stator.node.kernel;
 
+import dev.stator.node.AdaptiveBudget;
 import dev.stator.node.SharedBudget;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
@@ -14,6 +15,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.MemoryTables;
@@ -324,8 +326,7 @@ public final class Story {
         private Shard start() {
             lives++;
             Shard next = new Shard(
-                    new ShardConfig(id, 0, 1, settings, 1 << 20, 3, cacheBytes, 100, 1 << 20, 2, 50, lifetimes),
-                    ports());
+                    new ShardConfig(id, 0, 1, settings, 1 << 20, 3, cacheBytes, 100, 1 << 20, 2, lifetimes), ports());
             next.start((peer, isSlow) -> {}, number -> drained = number, new Transfers.Permits() {
                 @Override
                 public void ask(Runnable granted) {
@@ -340,7 +341,15 @@ public final class Story {
 
         public Ports ports() {
             return new Ports(
-                    this, this, this, this, this, this, new SharedBudget(cacheBytes), new SharedBudget(COPY_BYTES_MAX));
+                    this,
+                    this,
+                    this,
+                    this,
+                    this,
+                    this,
+                    new SharedBudget(cacheBytes),
+                    new SharedBudget(COPY_BYTES_MAX),
+                    new BackgroundPace(this, new AdaptiveBudget(this, 1, 50)));
         }
 
         /** Starts a new life over the same disk. */

@@ -56,7 +56,8 @@ class PeerGateTest {
                 ports.randomness(),
                 ports.telemetry(),
                 ports.values(),
-                ports.copies());
+                ports.copies(),
+                ports.pace());
     }
 
     /** The fates of a message from a peer that has compared, from one that has not, and in doubt. */

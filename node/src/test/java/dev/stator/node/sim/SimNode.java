@@ -2,6 +2,7 @@ package dev.stator.node.sim;
 
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
+import dev.stator.node.AdaptiveBudget;
 import dev.stator.node.SharedBudget;
 import dev.stator.node.kernel.ClusterEvents;
 import dev.stator.node.kernel.Kernel;
@@ -11,6 +12,8 @@ import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
+import dev.stator.node.port.BackgroundBudget;
+import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.BootCounter;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Network;
@@ -177,13 +180,22 @@ final class SimNode {
         Ports first = null;
         ByteBudget values = new SharedBudget(swarm.cacheBytes * swarm.shards);
         ByteBudget copies = new SharedBudget(COPY_BYTES_MAX);
+        BackgroundBudget background = new AdaptiveBudget(clock, swarm.shards, 50);
         for (int i = 0; i < swarm.shards; i++) {
             Chance dice = born.fork("shard" + i);
             SimLoop loop = new SimLoop(this, cluster.scheduler(), dice.fork("loop"));
             loops.add(loop);
             Storage storage = new SimStorage(this, loop, cluster, dice.fork("storage"));
-            Ports ports =
-                    new Ports(clock, loop, inside, storage, dice.fork("randomness"), new Counting(), values, copies);
+            Ports ports = new Ports(
+                    clock,
+                    loop,
+                    inside,
+                    storage,
+                    dice.fork("randomness"),
+                    new Counting(),
+                    values,
+                    copies,
+                    new BackgroundPace(loop, background));
             first = first == null ? ports : first;
             seats.add(new Kernel.Seat(new Shard(config(i), ports), loop));
         }
@@ -233,7 +245,6 @@ final class SimNode {
                 swarm.operationsMax,
                 swarm.hintBytesMax,
                 2,
-                50,
                 swarm.nodeLifetimes());
     }
 

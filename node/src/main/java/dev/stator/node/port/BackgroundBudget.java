@@ -1,0 +1,26 @@
+package dev.stator.node.port;
+
+/**
+ * Limits the bytes per second that all background work of a node reads and sends, by the latency of its users. Without
+ * users there is no limit. Any thread; never blocks for long, and never throws.
+ */
+public interface BackgroundBudget {
+    long UNLIMITED = Long.MAX_VALUE;
+
+    /** The latency of users' requests above which background work always slows down. */
+    long targetNanos();
+
+    /** Takes the number of users' requests that have ended since the last call, and how many of them were slow. */
+    void observed(int requests, int slow);
+
+    /** Pays for a step of work. Returns how many milliseconds its job must pause, which is a second at most. */
+    long spend(long bytes);
+
+    long bytesPerSecond();
+
+    /** Were too many requests slow a moment ago? */
+    boolean isBusy();
+
+    /** Is there so little background work that the latency of users is their own? */
+    boolean isQuiet();
+}
