@@ -21,22 +21,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.Cache;
-import org.rocksdb.ChecksumType;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
-import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.Holder;
-import org.rocksdb.HyperClockCache;
-import org.rocksdb.IndexType;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.Options;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -44,39 +33,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
-import org.rocksdb.TablePropertiesCollectorFactory;
-import org.rocksdb.WALRecoveryMode;
 
 /**
- * The RocksDB of one node. Owns all native objects and frees them in the right order.
- *
- * <p>The options, and the reasons for them:
- *
- * <ul>
- *   <li><b>One writer thread</b> (group commit's): concurrent memtable writes and pipelined writes would cost
- *       synchronisation and gain nothing.
- *   <li><b>Bloom filters for memtables and tables</b>: a read of an absent key loads no block.
- *   <li><b>Point-in-time recovery of the log</b>: replay ends at the first incomplete record, so RocksDB accepts every
- *       torn tail that a power loss leaves, even one with holes. The stricter modes refuse such a tail, or cannot
- *       recycle log files. {@link SyncedMark} detects a log that was cut in its middle.
- *   <li><b>Partitioned indexes and filters</b>: a cache miss loads a part of 4 KiB and not hundreds of KiB per table,
- *       which would evict all other blocks once the store is many times larger than the cache. Tables without parts
- *       stay readable.
- *   <li><b>Recycled log files</b>: an fsync takes a third of the time when the file does not grow, since the file
- *       system need not commit its journal.
- *   <li><b>A lock-free block cache</b>, since all loops use it.
- *   <li><b>Four column families</b> ({@link Family}) under one log: filters and scans of records contain no hints or
- *       leaves.
- *   <li><b>Tables that mostly say what is deleted</b> are compacted at once: each scan would read over them.
- *   <li><b>Small tables on small disks</b>: compaction writes new tables before it deletes the old ones.
- *   <li><b>All tables stay open</b>, so that a lookup in memory never opens a file.
- * </ul>
+ * The RocksDB of one node. Owns all native objects and frees them in the right order. {@link Tuning} has the options.
  */
 final class RocksDatabase implements AutoCloseable {
-    private static final long MIB = 1024 * 1024;
-    private static final double DELETED_SHARE = 0.5;
-    private static final int TABLES_COMPACTED_MAX = 12;
-
     private final List<AutoCloseable> natives = new ArrayList<>(); // in order of creation
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
@@ -129,15 +90,13 @@ final class RocksDatabase implements AutoCloseable {
             SyncedMark mark = own(new SyncedMark(directory.syncedMark()));
             ManifestMark manifest = own(new ManifestMark(directory.database(), directory.manifestMark()));
             manifest.requireWhole();
-            Cache blockCache = own(new HyperClockCache(options.blockCacheBytes(), 0, 0, false));
-            Options all = options(options, blockCache, buffersLog).setCreateIfMissing(directory.mayCreateDatabase());
-            ColumnFamilyOptions familyOptions = own(new ColumnFamilyOptions(all));
+            Tuning tuning = own(new Tuning(options));
+            DBOptions whole = tuning.database(buffersLog).setCreateIfMissing(directory.mayCreateDatabase());
             List<ColumnFamilyDescriptor> descriptors = Stream.of(Family.values())
-                    .map(family -> new ColumnFamilyDescriptor(family.title(), familyOptions))
+                    .map(family -> new ColumnFamilyDescriptor(family.title(), tuning.family(family)))
                     .toList();
             List<ColumnFamilyHandle> handles = new ArrayList<>();
-            database = own(
-                    RocksDB.open(own(new DBOptions(all)), directory.database().toString(), descriptors, handles));
+            database = own(RocksDB.open(whole, directory.database().toString(), descriptors, handles));
             Iterator<ColumnFamilyHandle> opened = handles.iterator(); // in the order of the descriptors
             for (Family family : Family.values()) {
                 families.put(family, own(opened.next()));
@@ -161,57 +120,6 @@ final class RocksDatabase implements AutoCloseable {
     private <T extends AutoCloseable> T own(T nativeObject) {
         natives.add(nativeObject);
         return nativeObject;
-    }
-
-    private Options options(RocksOptions options, Cache blockCache, boolean buffersLog) {
-        BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(blockCache)
-                .setCacheIndexAndFilterBlocks(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true) // RocksDB ignores it without that type of index
-                .setPinTopLevelIndexAndFilter(true)
-                .setFilterPolicy(own(new BloomFilter(10)))
-                .setWholeKeyFiltering(true)
-                .setOptimizeFiltersForMemory(true)
-                .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
-                .setChecksumType(ChecksumType.kXXH3)
-                .setFormatVersion(6)
-                .setBlockSize(4 * 1024);
-        Memtables memtables = Memtables.of(options.writeBufferBytes(), options.writeBuffersMax());
-        Options all = own(new Options());
-        all.setTablePropertiesCollectorFactory(
-                List.of(own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
-                        0, 0, DELETED_SHARE)))); // without a window
-        return all.setCreateMissingColumnFamilies(true)
-                .setParanoidChecks(true)
-                .setTableFormatConfig(tables)
-                .setWriteBufferSize(memtables.bytes())
-                .setMinWriteBufferNumberToMerge(memtables.perFlush())
-                .setMaxWriteBufferNumber(memtables.most())
-                .setMemtablePrefixBloomSizeRatio(0.05)
-                .setMemtableWholeKeyFiltering(true)
-                .setMaxBytesForLevelBase(4 * options.writeBufferBytes())
-                .setTargetFileSizeBase(options.tableBytes())
-                .setMaxCompactionBytes(TABLES_COMPACTED_MAX * options.tableBytes())
-                .setLevelCompactionDynamicLevelBytes(true)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setMaxBackgroundJobs(2)
-                .setMaxOpenFiles(-1)
-                .setBytesPerSync(MIB)
-                .setAllowConcurrentMemtableWrite(false)
-                .setEnableWriteThreadAdaptiveYield(false)
-                .setEnablePipelinedWrite(false)
-                .setManualWalFlush(buffersLog)
-                .setRecycleLogFileNum(memtables.perFlush() + 1) // each memtable has a log file of its own
-                .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setMaxTotalWalSize((options.writeBuffersMax() + 1) * options.writeBufferBytes())
-                .setStatsDumpPeriodSec(0)
-                .setStatsPersistPeriodSec(0)
-                .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
-                .setMaxLogFileSize(4 * MIB)
-                .setKeepLogFileNum(4);
     }
 
     RocksLog log() {
