@@ -1,0 +1,9 @@
+package dev.stator.e2e.large;
+
+/**
+ * What processes have used in a span of time.
+ *
+ * @param readBytes {@code rchar}: from files, cached or not
+ * @param writtenBytes {@code write_bytes}: for the disk
+ */
+record Cost(double seconds, double cpuSeconds, long readBytes, long writtenBytes) {}

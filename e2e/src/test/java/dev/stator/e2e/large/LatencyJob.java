@@ -1,0 +1,183 @@
+package dev.stator.e2e.large;
+
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares the users' p99 during background work with that without, at a third of the highest throughput. A phase ends
+ * with its work or at its time limit, so idle time does not dilute it.
+ *
+ * <p>A move and a fill need not finish, so no phase can follow them. The fill therefore has a second copy of the store,
+ * with its own warm-up and its own phase without work.
+ */
+final class LatencyJob {
+    private static final long POLL_MILLIS = 500;
+    private static final long REPAIRED_KEYS_MAX = 50_000;
+
+    /** The users' connections open in this time, before a phase. */
+    private static final long LEAD_MILLIS = 2_000;
+
+    private final Run run;
+    private final Workspace workspace;
+    private final Store store;
+    private long perSecond;
+    private double idleP99Millis;
+
+    private LatencyJob(Run run, Workspace workspace) throws IOException, InterruptedException {
+        this.run = run;
+        this.workspace = workspace;
+        this.store = workspace.loaded();
+    }
+
+    static void run(Run run) throws IOException, InterruptedException {
+        long perSecond;
+        try (Workspace workspace = Workspace.open(run, "latency")) {
+            LatencyJob job = new LatencyJob(run, workspace);
+            job.warmUp();
+            perSecond = Math.max(1, job.highestThroughput() / 3);
+            job.withoutWork(perSecond);
+            job.duringList();
+            job.duringRepair();
+            job.duringMove();
+        }
+        try (Workspace workspace = Workspace.open(run, "latency-fill")) {
+            LatencyJob job = new LatencyJob(run, workspace);
+            Store other = workspace.empty(Link.OTHER_STORE);
+            other.up();
+            job.warmUp();
+            job.withoutWork(perSecond);
+            job.duringFill(other);
+        }
+    }
+
+    private void warmUp() throws IOException, InterruptedException {
+        try (Users users = Users.atFullSpeed(store, run.data())) {
+            Thread.sleep(run.phase().toMillis());
+            Progress.say("warmed up with %,d requests", users.takeWindow().requests());
+        }
+    }
+
+    private long highestThroughput() throws IOException, InterruptedException {
+        try (Users users = Users.atFullSpeed(store, run.data())) {
+            Meter meter = begin(users, store);
+            Thread.sleep(run.phase().toMillis() / 2);
+            Users.Window window = users.takeWindow();
+            Cost cost = meter.cost();
+            run.report().row("latency-full", cost, details(window, cost));
+            return Math.round((window.requests() - window.failed()) / cost.seconds());
+        }
+    }
+
+    private void withoutWork(long rate) throws IOException, InterruptedException {
+        perSecond = rate;
+        try (Users users = users()) {
+            Meter meter = begin(users, store);
+            Thread.sleep(run.phase().toMillis());
+            Users.Window window = users.takeWindow();
+            Cost cost = meter.cost();
+            idleP99Millis = window.p99Millis();
+            run.report().row("latency-none", cost, details(window, cost));
+        }
+    }
+
+    /** The list begins again when it ends. */
+    private void duringList() throws IOException, InterruptedException {
+        try (StatorClient client = store.client();
+                Users users = users()) {
+            Listing listing = new Listing(client, "");
+            Meter meter = begin(users, store);
+            while (meter.seconds() < run.phase().toSeconds()) {
+                listing.fetchPage();
+            }
+            report("latency-list", users.takeWindow(), meter.cost(), Map.of("listedKeys", listing.keys()));
+        }
+    }
+
+    /** The node is paused and not killed, since a new JVM would cost the users more than the repair does. */
+    private void duringRepair() throws IOException, InterruptedException {
+        String pid = Long.toString(store.nodes().get(2).pid());
+        long missed = Math.max(
+                DataSet.MISSED_KEYS, Math.min(REPAIRED_KEYS_MAX, run.data().keys() / 10));
+        signal("STOP", pid);
+        NodeReturnsJob.writeWithoutLastNode(run, store, 0, missed);
+        signal("CONT", pid);
+        try (Users users = Users.atRate(store, run.data(), perSecond)) {
+            run.waiting()
+                    .until(
+                            "the node's return",
+                            () -> Waiting.unless(
+                                    store.nodes().stream()
+                                            .allMatch(node -> node.metrics().reachableMembers() == 3),
+                                    "it is away"));
+            during("latency-repair", users, store::difference, store);
+        }
+    }
+
+    private void duringMove() throws IOException, InterruptedException {
+        try (Users users = users()) {
+            Subprocess apply = store.addNode();
+            run.waiting().until("the fourth node", () -> {
+                List<Node> nodes = store.nodes();
+                boolean hasJoined =
+                        nodes.size() > 3 && nodes.get(3).status().path("epoch").asLong() > 0;
+                return hasJoined ? Optional.empty() : apply.obstacle();
+            });
+            during("latency-move", users, apply::obstacle, store);
+        }
+    }
+
+    private void duringFill(Store other) throws IOException, InterruptedException {
+        try (Users users = users()) {
+            Link link = new Link(workspace, store, other);
+            link.connect(run.waiting());
+            during("latency-fill", users, link::lag, store, other);
+        }
+    }
+
+    private void during(String phase, Users users, Waiting.Condition work, Store... stores)
+            throws IOException, InterruptedException {
+        Meter meter = begin(users, stores);
+        boolean hasEnded = false;
+        while (!hasEnded && meter.seconds() < run.phase().toSeconds()) {
+            Thread.sleep(POLL_MILLIS);
+            hasEnded = work.obstacle().isEmpty();
+        }
+        report(phase, users.takeWindow(), meter.cost(), Map.of("workEnded", hasEnded));
+    }
+
+    /** Starts users on the settled store. */
+    private Users users() throws IOException, InterruptedException {
+        store.settle();
+        Users users = Users.atRate(store, run.data(), perSecond);
+        Thread.sleep(LEAD_MILLIS);
+        return users;
+    }
+
+    private void signal(String name, String pid) throws IOException, InterruptedException {
+        workspace.start(List.of("bash", "-c", "kill -" + name + " " + pid)).await();
+    }
+
+    private static Meter begin(Users users, Store... stores) throws IOException {
+        var unused = users.takeWindow();
+        return new Meter(stores);
+    }
+
+    private void report(String phase, Users.Window window, Cost cost, Map<String, ?> more) throws IOException {
+        Map<String, Object> details = details(window, cost);
+        details.put("ratio", Report.rounded(window.p99Millis() / idleP99Millis));
+        details.putAll(more);
+        run.report().row(phase, cost, details);
+    }
+
+    private static Map<String, Object> details(Users.Window window, Cost cost) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("perSecond", Math.round(window.requests() / cost.seconds()));
+        details.put("failed", window.failed());
+        details.put("p99Millis", Report.rounded(window.p99Millis()));
+        return details;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.stator.e2e.large;
+
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteResult;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Puts keys as fast as the store takes them. A put that fails is counted and sent again, so no key is missing. */
+final class Loader {
+    private static final int IN_FLIGHT_MAX = 128;
+    private static final int IN_FLIGHT_BYTES_MAX = 2 << 20;
+    private static final Duration STALL_MAX = Duration.ofMinutes(5);
+    private static final long RETRY_MILLIS = 10;
+
+    private final StatorClient client;
+    private final DataSet data;
+    private final int inFlightMax;
+    private final Semaphore free;
+    private final ConcurrentLinkedQueue<Long> again = new ConcurrentLinkedQueue<>();
+    private final AtomicLong failed = new AtomicLong();
+    private final AtomicLong retried = new AtomicLong();
+    private volatile long writtenAt;
+    private volatile String lastFailure = "";
+
+    Loader(StatorClient client, DataSet data) {
+        this.client = client;
+        this.data = data;
+        this.inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / data.valueBytes());
+        this.free = new Semaphore(inFlightMax);
+    }
+
+    /** Returns when all these keys are acknowledged. The client's timeout bounds each put. */
+    void put(long first, long count) throws InterruptedException {
+        writtenAt = System.nanoTime();
+        for (long number = first; number < first + count; number++) {
+            send(number);
+            repeatFailed();
+        }
+        do {
+            repeatFailed();
+            free.acquire(inFlightMax);
+            free.release(inFlightMax);
+        } while (!again.isEmpty());
+    }
+
+    /** Returns how many puts have failed, after all attempts of the client. */
+    long failed() {
+        return failed.get();
+    }
+
+    /** Returns how many puts have succeeded, but may have been carried out twice. */
+    long retried() {
+        return retried.get();
+    }
+
+    private void repeatFailed() throws InterruptedException {
+        for (Long number = again.poll(); number != null; number = again.poll()) {
+            if (System.nanoTime() - writtenAt > STALL_MAX.toNanos()) {
+                throw new JobFailure("no put has succeeded for " + STALL_MAX.toMinutes() + " min: " + lastFailure);
+            }
+            Thread.sleep(RETRY_MILLIS);
+            send(number);
+        }
+    }
+
+    private void send(long number) throws InterruptedException {
+        free.acquire();
+        var unused = client.put(data.key(number), data.value(number)).whenComplete((result, failure) -> {
+            if (result instanceof WriteResult.Written written) {
+                writtenAt = System.nanoTime();
+                retried.addAndGet(written.attempts() > 1 ? 1 : 0);
+            } else {
+                lastFailure = String.valueOf(failure == null ? result : failure);
+                if (Long.bitCount(failed.incrementAndGet()) == 1) {
+                    Progress.say("%d puts have failed, the last with %s", failed.get(), lastFailure);
+                }
+                again.add(number);
+            }
+            free.release();
+        });
+    }
+}

@@ -1,0 +1,154 @@
+package dev.stator.e2e.large;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The directory and the processes of one job. Closing it, or a signal, kills the processes and deletes the stores,
+ * unless they are kept. The logs of the last job of each name stay.
+ *
+ * <p>Kept stores stay where they ran, and get a symbolic link. A copy then sees that its original exists and takes new
+ * ports, so several runs can use the same kept stores at once.
+ */
+final class Workspace implements AutoCloseable {
+    private static final long EXIT_SECONDS = 30;
+
+    private final Run run;
+    private final String job;
+    private final Path directory;
+    private final List<Store> stores = new ArrayList<>();
+    private final List<Process> commands = new ArrayList<>();
+    private boolean isKept;
+    private boolean isClosed;
+
+    private Workspace(Run run, String job) throws IOException {
+        this.run = run;
+        this.job = job;
+        this.directory = Files.createTempDirectory(
+                Files.createDirectories(run.directory()).toRealPath(), job + "-");
+    }
+
+    static Workspace open(Run run, String job) throws IOException {
+        Workspace workspace = new Workspace(run, job);
+        Runtime.getRuntime().addShutdownHook(new Thread(workspace::close, "stop"));
+        return workspace;
+    }
+
+    /** Returns a store that has no directory yet. */
+    synchronized Store empty(String name) {
+        Store store = new Store(run, this, directory.resolve(name));
+        stores.add(store);
+        return store;
+    }
+
+    /** Returns a stopped copy of a kept store. */
+    synchronized Store copy(String kept, String name) throws IOException {
+        requireOpen();
+        Store store = empty(name);
+        FileTrees.copy(run.directory().resolve(kept).resolve(name).toRealPath(), store.directory());
+        return store;
+    }
+
+    /** Returns a running, settled copy of the loaded store. */
+    Store loaded() throws IOException, InterruptedException {
+        Store store = copy(LoadJob.LOADED, LoadJob.STORE);
+        store.up();
+        store.settle();
+        return store;
+    }
+
+    /** Keeps the stopped stores under this name, unless others are kept under it already. */
+    synchronized void keepAs(String name) throws IOException {
+        requireOpen();
+        Path link = run.directory().resolve(name);
+        if (run.has(name)) {
+            Progress.say("%s stays as it is; delete it and its target to keep new stores", link);
+            return;
+        }
+        Files.writeString(directory.resolve("made-by.txt"), run.launcher() + "\n");
+        Files.deleteIfExists(link); // its target was deleted
+        Files.createSymbolicLink(link, directory.getFileName());
+        isKept = true;
+        Progress.say("kept as %s", link);
+    }
+
+    Subprocess stator(List<String> words) throws IOException {
+        return start(Stream.concat(Stream.of(run.launcher().toString()), words.stream())
+                .toList());
+    }
+
+    /** Starts a command in a session of its own. Ctrl-C does not end it, so its children can still be found. */
+    synchronized Subprocess start(List<String> words) throws IOException {
+        requireOpen();
+        Path output = directory.resolve("command-" + commands.size() + ".log");
+        Process process = new ProcessBuilder(
+                        Stream.concat(Stream.of("setsid"), words.stream()).toList())
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        commands.add(process);
+        return new Subprocess(words, process, output, run.waiting());
+    }
+
+    @Override
+    public synchronized void close() {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        try {
+            killAll();
+            if (!isKept) {
+                saveLogs();
+                FileTrees.delete(directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void requireOpen() {
+        if (isClosed) {
+            throw new JobFailure("the benchmark was stopped");
+        }
+    }
+
+    /** Kills parents before their children, so that no supervisor starts a node again. */
+    private void killAll() throws IOException {
+        List<ProcessHandle> parents = new ArrayList<>();
+        commands.stream().filter(Process::isAlive).map(Process::toHandle).forEach(parents::add);
+        for (Store store : stores) {
+            parents.addAll(store.processes());
+        }
+        List<ProcessHandle> all = Stream.concat(
+                        parents.stream(), parents.stream().flatMap(ProcessHandle::descendants))
+                .toList();
+        all.forEach(ProcessHandle::destroyForcibly);
+        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, EXIT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private void saveLogs() throws IOException {
+        for (Store store : stores) {
+            Path logs = store.directory().resolve("logs");
+            Path saved = run.directory()
+                    .resolve("logs")
+                    .resolve(job + "-" + store.directory().getFileName());
+            if (Files.isDirectory(logs)) {
+                FileTrees.delete(saved);
+                Files.createDirectories(run.directory().resolve("logs"));
+                Files.move(logs, saved);
+            }
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The benchmark of large data, which {@code e2e/large-data} runs. It knows a store only by its {@code stator} command,
+ * its ports and {@code /proc}, so it measures any built checkout. {@code docs/BENCHMARKS.md} describes the jobs.
+ */
+@NullMarked
+package dev.stator.e2e.large;
+
+import org.jspecify.annotations.NullMarked;
