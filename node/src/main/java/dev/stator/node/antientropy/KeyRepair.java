@@ -4,12 +4,14 @@ import dev.stator.node.message.Fence;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
+import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
+import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import dev.stator.ring.StoreId;
 import java.util.Optional;
@@ -23,12 +25,14 @@ import java.util.function.Consumer;
  *   <li>If the peer's state says more, the own replica merges it.
  *   <li>If the merge says more than the peer's state, the peer gets the whole merge.
  *   <li>The repair is done when both owners hold what they lacked durably.
+ *   <li>If the owners are equal and the own tombstones are old, they leave the hash tree: {@link OldMark}.
  * </ol>
  *
  * Damaged states are neither merged nor sent.
  */
 final class KeyRepair {
     enum Outcome {
+        /** The owners are equal now, with or without a repair. */
         EQUAL,
         FAILED,
         NO_ANSWER
@@ -39,6 +43,8 @@ final class KeyRepair {
     private final StoreId peer;
     private final Key key;
     private final Consumer<Outcome> then;
+    private Runnable whenRepaired = () -> {};
+    private boolean lacksOldMark;
 
     KeyRepair(TreeContext context, Fence fence, StoreId peer, Key key, Consumer<Outcome> then) {
         this.context = context;
@@ -48,23 +54,29 @@ final class KeyRepair {
         this.then = then;
     }
 
-    void start() {
-        context.records()
-                .read(key, RecordReader.of(record -> fetch(record.state()), () -> then.accept(Outcome.FAILED)));
+    /** @param repaired runs just before the outcome EQUAL if an owner lacked something, and not if both were equal */
+    void start(Runnable repaired) {
+        whenRepaired = repaired;
+        start();
     }
 
-    private void fetch(KeyState own) {
+    void start() {
+        context.records().read(key, RecordReader.of(this::fetch, () -> then.accept(Outcome.FAILED)));
+    }
+
+    private void fetch(StoredRecord record) {
+        KeyState own = record.state();
+        lacksOldMark = OldMark.isMissing(context, record);
         context.ask(
                 peer,
                 id -> new Request.Read(id, fence, key, TreeContext.WAIT_MILLIS, own.isAbsent() ? 0 : own.digest()),
                 reply -> {
                     if (reply.isPresent() && reply.get() instanceof Reply.State state) {
                         merge(own, state.state());
+                    } else if (reply.isPresent() && reply.get() instanceof Reply.Same) {
+                        foundEqual();
                     } else {
-                        then.accept(
-                                reply.isEmpty()
-                                        ? Outcome.NO_ANSWER
-                                        : reply.get() instanceof Reply.Same ? Outcome.EQUAL : Outcome.FAILED);
+                        then.accept(reply.isEmpty() ? Outcome.NO_ANSWER : Outcome.FAILED);
                     }
                 });
     }
@@ -72,12 +84,8 @@ final class KeyRepair {
     private void merge(KeyState own, KeyState theirs) {
         LeafSum mySum = LeafSum.of(key, own);
         LeafSum theirSum = LeafSum.of(key, theirs);
-        if (mySum.equals(theirSum)) {
-            then.accept(Outcome.EQUAL);
-            return;
-        }
-        if (isPurgedByOne(own, theirs)) {
-            then.accept(Outcome.EQUAL);
+        if (mySum.equals(theirSum) || isPurgedByOne(own, theirs)) {
+            foundEqual();
             return;
         }
         if (!own.isIntact()) { // damaged data must not spread
@@ -116,6 +124,17 @@ final class KeyRepair {
         return own.isAbsent() && theirs.isOld(limits) || theirs.isAbsent() && own.isOld(limits);
     }
 
+    private void foundEqual() {
+        if (lacksOldMark) {
+            OldMark.add(context, key, () -> {
+                context.records().sync(Storage.Progress.UNWATCHED);
+                then.accept(Outcome.EQUAL);
+            });
+        } else {
+            then.accept(Outcome.EQUAL);
+        }
+    }
+
     private void push(KeyState merged) {
         context.ask(peer, id -> write(id, merged), reply -> {
             if (isKept(reply)) {
@@ -132,6 +151,7 @@ final class KeyRepair {
 
     private void done() {
         context.telemetry().count(Telemetry.Counter.TREE_DIFFERENCE);
+        whenRepaired.run();
         then.accept(Outcome.EQUAL);
     }
 

@@ -4,7 +4,10 @@ import dev.stator.node.message.PurgeStep;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TreeRequest.CompareTombstones;
 import dev.stator.node.message.TreeRequest.KeySum;
+import dev.stator.node.port.Clock;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
+import dev.stator.node.port.Table;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
@@ -12,54 +15,125 @@ import dev.stator.node.version.Mark;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks another owner's old tombstones against this node's records (PROTOCOL rule 14), one key after the other. An
- * unreadable record counts as an objection. The answer names the sweep number after all checks, and waits until the
- * records are synced: the other owner drops its record for it, and a power cut must not bring older data back here.
+ * Checks another owner's old tombstones against this node's records (PROTOCOL rule 14):
+ *
+ * <ol>
+ *   <li>Keys that lie close together are checked by a scan, and the others are read a few at a time.
+ *   <li>An unreadable record counts as an objection. So does a key that a slow disk has not given within {@value
+ *       #READ_MILLIS} ms, since a late answer would be of no use for any key.
+ *   <li>Without links, the same old tombstones leave the hash tree here too, as they have at the asking owner.
+ *   <li>The answer names the sweep number after all checks, and waits until the records are synced: the other owner
+ *       drops its record for it, and a power cut must not bring older data back here.
+ * </ol>
  */
 final class TombstoneAnswer {
+    private static final long READ_MILLIS = TreeContext.WAIT_MILLIS / 2;
+
+    /** A scan reads about this many records in the time of one seek. */
+    private static final int RECORDS_PER_SEEK = 32;
+
+    private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);
+
     private final TreeContext context;
     private final CompareTombstones question;
     private final Consumer<Reply> answer;
+    private final Clock.Ticks late;
+    private final Map<Key, KeySum> unchecked = new LinkedHashMap<>();
     private final List<Key> objections = new ArrayList<>();
-    private int next;
 
     TombstoneAnswer(TreeContext context, CompareTombstones question, Consumer<Reply> answer) {
         this.context = context;
         this.question = question;
         this.answer = answer;
+        this.late = context.ports().clock().monotonic().plusMillis(READ_MILLIS);
+        question.keys().forEach(key -> unchecked.put(key.key(), key));
     }
 
     void resume() {
-        // A store that the other owner does not ask may have a value.
-        if (question.linkSet() != context.linked().linkSet()) {
-            answer.accept(new Reply.Refused(question.id(), Reply.Reason.NOT_READY, 0));
-            return;
+        if (hasOtherLinks()) {
+            refuse();
+        } else if (question.step() == PurgeStep.NOTE || unchecked.size() < RECORDS_PER_SEEK) {
+            readUnchecked();
+        } else {
+            Key first = unchecked.keySet().stream().min(Storage.SCAN_ORDER).orElseThrow();
+            Key last = unchecked.keySet().stream().max(Storage.SCAN_ORDER).orElseThrow();
+            scan(new Span(first.position(), last.position()), null);
         }
-        if (next == question.keys().size()) {
-            context.records()
-                    .sync(Storage.Progress.whenDurable(() -> answer.accept(
-                            new Reply.Objections(question.id(), context.sweep().orElseThrow(), objections))));
-            return;
+    }
+
+    /** A store that the other owner does not ask may have a value. */
+    private boolean hasOtherLinks() {
+        return question.linkSet() != context.linked().linkSet();
+    }
+
+    private void refuse() {
+        answer.accept(new Reply.Refused(question.id(), Reply.Reason.NOT_READY, 0));
+    }
+
+    /** The scan only spares reads: a key that it does not show, or that needs a mark, is read by itself afterwards. */
+    private void scan(Span span, @Nullable Key after) {
+        context.storage().scan(Table.RECORDS, span, after, PAGE, scan -> {
+            if (scan instanceof Storage.Scan.Page page) {
+                List<Storage.Entry> entries = page.entries();
+                long asked = entries.stream().filter(this::check).count();
+                if (!page.isLast() && asked * RECORDS_PER_SEEK >= entries.size() && !isLate()) {
+                    scan(span, entries.get(entries.size() - 1).key());
+                    return;
+                }
+            }
+            readUnchecked();
+        });
+    }
+
+    /** Returns whether the question names the entry's key. */
+    private boolean check(Storage.Entry entry) {
+        KeySum key = unchecked.get(entry.key());
+        if (key != null
+                && entry.record() instanceof Storage.Lookup.Found found
+                && agrees(key, found.record().state())
+                && !OldMark.isMissing(context, found.record())) {
+            unchecked.remove(entry.key());
         }
-        KeySum key = question.keys().get(next++);
+        return key != null;
+    }
+
+    private boolean isLate() {
+        return context.ports().clock().monotonic().isAfter(late);
+    }
+
+    private void readUnchecked() {
+        FewAtOnce.readEach(List.copyOf(unchecked.values()), this::read, this::end);
+    }
+
+    private void read(KeySum key, Runnable ended) {
+        Runnable object = () -> {
+            objections.add(key.key());
+            ended.run();
+        };
         RecordReader reader = RecordReader.of(
                 record -> {
                     if (!agrees(key, record.state())) {
-                        objections.add(key.key());
+                        object.run();
                     } else if (question.step() == PurgeStep.NOTE) {
                         note(key.key(), record);
+                        ended.run();
+                    } else if (OldMark.isMissing(context, record)) {
+                        OldMark.add(context, key.key(), ended);
+                    } else {
+                        ended.run();
                     }
-                    resume();
                 },
-                () -> {
-                    objections.add(key.key());
-                    resume();
-                });
-        if (question.step() == PurgeStep.NOTE) {
+                object);
+        if (isLate()) {
+            object.run();
+        } else if (question.step() == PurgeStep.NOTE) {
             context.records().takeWhole(key.key(), reader);
         } else {
             context.records().readMetadata(key.key(), reader);
@@ -69,7 +143,7 @@ final class TombstoneAnswer {
     private void note(Key key, StoredRecord record) {
         Mark mark = new Mark.OldTombstones(
                 question.fence().placementVersion(), context.sweep().orElseThrow());
-        if (!mark.equals(record.mark())) {
+        if (!hasOtherLinks() && !mark.equals(record.mark())) {
             context.records().write(key, record.withMark(mark), false, Storage.Progress.UNWATCHED);
         }
     }
@@ -80,5 +154,16 @@ final class TombstoneAnswer {
             return isSame;
         }
         return own.isAbsent() || isSame && own.isOld(context.horizon().limits());
+    }
+
+    private void end() {
+        context.records().sync(Storage.Progress.whenDurable(() -> {
+            if (hasOtherLinks()) {
+                refuse();
+            } else {
+                answer.accept(
+                        new Reply.Objections(question.id(), context.sweep().orElseThrow(), objections));
+            }
+        }));
     }
 }

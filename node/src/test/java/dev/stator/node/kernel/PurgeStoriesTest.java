@@ -10,6 +10,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
+import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Table;
@@ -263,6 +264,41 @@ class PurgeStoriesTest {
         assertThat(mark("b")).isEqualTo(Mark.None.MARK);
         assertThat(isStored("a")).isTrue();
         assertThat(mark("a")).isNotEqualTo(new Mark.OldTombstones(1, 5));
+    }
+
+    @Test
+    void ownerThatAnswersAboutAnOldTombstoneTakesItOutOfItsTree() {
+        story.hold(Request.Read.class);
+
+        awaitFirstMarkOfPassesOutOfStep();
+
+        OWNERS.forEach(owner -> assertThat(mark(owner)).as(owner).isEqualTo(Mark.OldTombstones.NOT_AGREED));
+    }
+
+    @Test
+    void repairThatFindsAnOldTombstoneEqualTakesItOutOfTheTree() {
+        story.hold(TreeRequest.CompareTombstones.class);
+        awaitFirstMarkOfPassesOutOfStep();
+        assertThat(OWNERS).anyMatch(owner -> mark(owner).equals(Mark.None.MARK));
+
+        story.pass(15_000);
+
+        OWNERS.forEach(owner -> assertThat(mark(owner)).as(owner).isEqualTo(Mark.OldTombstones.NOT_AGREED));
+        assertThat(story.counted(Telemetry.Counter.TREE_DIFFERENCE)).isZero();
+    }
+
+    /** Each owner has a pass about once a minute, 20 s after that of another one. */
+    private void awaitFirstMarkOfPassesOutOfStep() {
+        story.shorten(new Lifetimes(200_000, 3_600_000, 3_600_000, 24));
+        deleted();
+        for (String owner : OWNERS) {
+            story.node(owner).restart();
+            story.pass(20_000);
+        }
+        adopted(5);
+        for (int i = 0; i < 3_000 && OWNERS.stream().map(this::mark).allMatch(Mark.None.MARK::equals); i++) {
+            story.pass(100);
+        }
     }
 
     private void deleted() {

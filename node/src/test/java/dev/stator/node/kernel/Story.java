@@ -309,6 +309,8 @@ public final class Story {
         boolean readsWait; // until the disk is released
         boolean readsFail;
         boolean scansFail;
+        public int scannedEntries;
+        long readMillis; // of each read of a record
         private int life;
         private long clockMillis;
         private boolean isClockOff;
@@ -583,14 +585,19 @@ public final class Story {
 
         @Override
         public void read(Table table, Key key, Consumer<Lookup> then) {
-            (readsWait ? waitingWrites : ready)
-                    .add(() -> then.accept(readsFail ? new Lookup.Failed("told to") : lookupNow(table, key)));
+            Runnable read = () -> then.accept(readsFail ? new Lookup.Failed("told to") : lookupNow(table, key));
+            if (readMillis > 0) {
+                after(readMillis, read);
+            } else {
+                (readsWait ? waitingWrites : ready).add(read);
+            }
         }
 
         @Override
         public void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
             ready.add(() -> {
                 Scan.Page page = disk.scan(table, span, after, limit);
+                scannedEntries += page.entries().size();
                 List<Entry> entries = new ArrayList<>();
                 page.entries().forEach(entry -> entries.add(new Entry(entry.key(), lookupNow(table, entry.key()))));
                 then.accept(scansFail ? new Scan.Failed("told to") : new Scan.Page(entries, page.isLast()));
