@@ -98,22 +98,21 @@ public final class HintBook {
     }
 
     public void start() {
-        count(null);
+        count(Span.ALL, null);
     }
 
-    private void count(@Nullable Key after) {
-        storage.scan(Table.HINTS, Span.ALL, after, PAGE, scan -> {
+    private void count(Span span, @Nullable Key after) {
+        storage.scan(Table.HINTS, span, after, PAGE, scan -> {
             if (scan instanceof Storage.Scan.Page page) {
-                Key last = after;
                 for (Storage.Entry entry : page.entries()) {
-                    last = entry.key();
                     if (entry.key().partition(partitions) % shards == shard) {
                         countIn(entry);
                     }
                 }
                 isCounted = page.isLast();
                 if (!isCounted) {
-                    count(last);
+                    countBehind(
+                            span, page.entries().get(page.entries().size() - 1).key());
                 }
             } else { // begins again later: half a count is useless
                 amounts.clear();
@@ -121,9 +120,22 @@ public final class HintBook {
                 drain.recount();
                 bytes = 0;
                 weak = 0;
-                timers.after(AGAIN_MILLIS, () -> count(null));
+                timers.after(AGAIN_MILLIS, this::start);
             }
         });
+    }
+
+    /** Skips the partitions of other shards. A scan for each own partition would take longer where hints are few. */
+    private void countBehind(Span span, Key last) {
+        int reached = last.partition(partitions);
+        int own = reached + Math.floorMod(shard - reached, shards);
+        if (own == reached) {
+            count(span, last);
+        } else if (own < partitions) {
+            count(new Span(Span.of(own, partitions).first(), span.last()), null);
+        } else {
+            isCounted = true;
+        }
     }
 
     private void countIn(Storage.Entry entry) {
