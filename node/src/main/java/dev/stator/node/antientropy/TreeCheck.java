@@ -163,6 +163,7 @@ final class TreeCheck {
         Span span = new Span(
                 new LeafId(partition, now.next).span(context.partitions()).first(),
                 new LeafId(partition, now.last).span(context.partitions()).last());
+        now.count.beginPage();
         context.storage().scan(Table.RECORDS, span, now.after, PAGE, scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 failures = 0;
@@ -175,12 +176,12 @@ final class TreeCheck {
     }
 
     private void count(Stretch now, Storage.Scan.Page page) {
+        now.count.add(page);
         int reached = now.next;
         for (Storage.Entry entry : page.entries()) {
             reached = LeafId.of(entry.key(), context.partitions()).leaf();
             now.after = entry.key();
             if (entry.record() instanceof Storage.Lookup.Found found) {
-                now.count.add(entry.key(), found.record());
                 tombstones.check(entry.key(), found.record());
                 clockPruning.check(entry.key(), found.record());
                 if (!found.record().state().isIntact()) {
@@ -188,7 +189,6 @@ final class TreeCheck {
                     healing.accept(entry.key());
                 }
             } else {
-                now.count.addUnreadable(entry.key());
                 if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
                     context.telemetry().count(Telemetry.Counter.CORRUPT);
                     healing.accept(entry.key());

@@ -259,9 +259,7 @@ public final class LeafTable implements RecordCompanion {
             prepare(partition, () -> count(partition, from, records, then), reason -> then.accept(Optional.empty()));
             return;
         }
-        LeafCount count = new LeafCount(partitions, partition, from);
-        records.eachPending((key, newest) ->
-                count.replaced(LeafId.of(key, partitions), key, LeafSum.ZERO, LeafSum.of(key, newest)));
+        LeafCount count = new LeafCount(partitions, partition, from, records);
         counting = count;
         then.accept(Optional.of(count));
     }

@@ -86,6 +86,30 @@ class LeafTableTest {
         }
     }
 
+    @Test
+    void countOfABusyPartitionGivesAResultForEachLeaf() {
+        ManualStorage storage = new ManualStorage(new MemoryTables());
+        LeafTable leaves = new LeafTable(storage, 1, 1);
+        Records records = new Records(storage, Table.RECORDS, new NoTelemetry(), 0, leaves);
+        List<LeafCount> begun = new ArrayList<>();
+        leaves.count(0, 0, records, count -> begun.add(count.orElseThrow()));
+        storage.answerReads();
+        LeafCount count = begun.get(0);
+
+        for (int i = 0; i < 11_000; i++) {
+            Key key = Key.of("k" + i);
+            StoredRecord record = next(StoredRecord.ABSENT, i, false, true, new Actor(1, 1));
+            records.take(key, RecordReader.ifFound(absent -> records.write(key, record, Storage.Progress.UNWATCHED)));
+        }
+        storage.settle();
+        count.beginPage();
+        count.add(storage.disk.scan(Table.RECORDS, Span.ALL, null, new Storage.PageLimit(20_000, 1 << 30)));
+
+        for (int leaf = 0; leaf < LeafId.PER_PARTITION; leaf++) {
+            assertThat(leaves.settle(count, leaf)).as("leaf " + leaf).isEqualTo(LeafTable.Finding.RIGHT);
+        }
+    }
+
     private static void fill(MemoryTables disk, Random random) {
         ManualStorage storage = new ManualStorage(disk);
         LeafTable leaves = new LeafTable(storage, 1, 1);
@@ -110,11 +134,13 @@ class LeafTableTest {
         Key after = null;
         Storage.Scan.Page page;
         do {
+            count.beginPage();
+            steps(records, storage, random, random.nextInt(3));
             page = storage.disk.scan(Table.RECORDS, Span.ALL, after, new Storage.PageLimit(2, 1 << 20));
             steps(records, storage, random, random.nextInt(6));
             int end = LeafId.PER_PARTITION;
+            count.add(page);
             for (Storage.Entry entry : page.entries()) {
-                count.add(entry.key(), ((Storage.Lookup.Found) entry.record()).record());
                 after = entry.key();
                 end = page.isLast() ? end : LeafId.of(after, 1).leaf();
             }
