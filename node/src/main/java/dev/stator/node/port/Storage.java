@@ -54,6 +54,9 @@ public interface Storage {
         write(batch, progress);
     }
 
+    /** An applied write has deleted about this many bytes of a key. The storage may free their space sooner for it. */
+    default void deleted(Table table, Key key, long bytes) {}
+
     /** Syncs: {@code progress.durable} runs after an fsync that began after this call (PROTOCOL rule 9). */
     void sync(Progress progress);
 

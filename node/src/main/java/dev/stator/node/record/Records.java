@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class Records {
     public static final long LARGE_BYTES = 16 * 1024;
 
+    /** About what a record takes on disk beside its key and values. */
+    private static final int RECORD_BYTES = 64;
+
     private static final class Pending {
         private StoredRecord newest;
         private int unapplied;
@@ -371,12 +374,20 @@ public final class Records {
         } else {
             companion.replaced(key, before, record, batch);
         }
-        Written written = new Written(key, record, mine, isUsed, progress);
+        Written written = new Written(key, record, mine, isUsed, deletedBytes(key, before, record), progress);
         if (isUsed) {
             storage.write(batch, written);
         } else {
             storage.writeLater(batch, written);
         }
+    }
+
+    /** What a delete or a drop leaves behind on disk. Other writes fill the disk too, and so cause compaction. */
+    private static long deletedBytes(Key key, @Nullable StoredRecord before, StoredRecord after) {
+        if (before == null || after.state().valueSize() > 0) {
+            return 0;
+        }
+        return before.state().valueSize() + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
     }
 
     /**
@@ -400,13 +411,21 @@ public final class Records {
         private final StoredRecord record;
         private final Pending mine;
         private final boolean isUsed;
+        private final long deletedBytes;
         private final Storage.Progress progress;
 
-        Written(Key key, StoredRecord record, Pending mine, boolean isUsed, Storage.Progress progress) {
+        Written(
+                Key key,
+                StoredRecord record,
+                Pending mine,
+                boolean isUsed,
+                long deletedBytes,
+                Storage.Progress progress) {
             this.key = key;
             this.record = record;
             this.mine = mine;
             this.isUsed = isUsed;
+            this.deletedBytes = deletedBytes;
             this.progress = progress;
         }
 
@@ -418,6 +437,9 @@ public final class Records {
                 pending.remove(key);
             }
             companion.applied(key);
+            if (deletedBytes > 0) {
+                storage.deleted(table, key, deletedBytes);
+            }
             if (!isDropped && isUsed) {
                 cache.put(key, record);
             } else if (!isDropped) {

@@ -201,6 +201,34 @@ final class RocksDatabase implements AutoCloseable {
         database.compactRange(handle(family), first, end, compactOptions);
     }
 
+    /** The name of the first note that begins with {@code prefix}, whose last byte is less than 0xff. */
+    byte @Nullable [] firstNote(byte[] prefix) throws RocksDBException {
+        byte[] end = prefix.clone();
+        end[end.length - 1]++;
+        try (Slice bound = new Slice(end);
+                ReadOptions bounded = new ReadOptions().setIterateUpperBound(bound);
+                RocksIterator notes = database.newIterator(handle(Family.NOTES), bounded)) {
+            notes.seek(prefix);
+            notes.status();
+            return notes.isValid() ? notes.key() : null;
+        }
+    }
+
+    /** Writes a note that may be lost, or deletes it. The write is in no group that PROTOCOL rule 20 counts. */
+    void writeNote(byte[] name, byte @Nullable [] value) throws RocksDBException {
+        if (value == null) {
+            database.delete(handle(Family.NOTES), name);
+        } else {
+            database.put(handle(Family.NOTES), name, value);
+        }
+        database.flushWal(false);
+    }
+
+    /** How many bytes the hints take in tables. */
+    long hintBytes() throws RocksDBException {
+        return database.getLongProperty(handle(Family.HINTS), "rocksdb.live-sst-files-size");
+    }
+
     /** Makes a running {@link #compact}, and each later one, fail soon. Any thread. */
     void endCompaction() {
         compactOptions.setCanceled(true);

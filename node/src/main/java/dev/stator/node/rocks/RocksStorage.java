@@ -176,7 +176,7 @@ final class RocksStorage implements Storage {
         for (Change change : batch) {
             if (change instanceof Change.DropPartition drop) {
                 Span span = drop.span();
-                engine.space().dropped(span);
+                changes.add(SpaceReclaimer.noteOfDrop(span));
                 changes.add(QueuedWrite.Encoded.dropping(
                         Family.RECORDS, RecordKey.before(span.first()), RecordKey.after(span.last())));
                 changes.add(QueuedWrite.Encoded.dropping(
@@ -191,15 +191,11 @@ final class RocksStorage implements Storage {
     private QueuedWrite.Encoded encoded(Change change) {
         if (change instanceof Change.Put put) {
             byte[] key = RecordKey.of(put.key());
-            if (put.record().state().valueBytes() == 0) {
-                engine.space().deleted(Family.of(put.table()), key);
-            }
             return new QueuedWrite.Encoded(Family.of(put.table()), key, encoded(put.record()));
         } else if (change instanceof Change.PutLeaf leaf) {
             return new QueuedWrite.Encoded(Family.LEAVES, LeafKey.of(leaf.leaf()), LeafKey.encoded(leaf.sum()));
         } else if (change instanceof Change.Drop drop) {
             byte[] key = RecordKey.of(drop.key());
-            engine.space().deleted(Family.of(drop.table()), key);
             return new QueuedWrite.Encoded(Family.of(drop.table()), key, null);
         } else if (change instanceof Change.PutNote note) {
             return new QueuedWrite.Encoded(Family.NOTES, NoteKey.of(note.name()), note.value());
@@ -214,6 +210,11 @@ final class RocksStorage implements Storage {
         }
         sink = sink.emptied(SINK_BYTES_MAX);
         return record.encoded(sink);
+    }
+
+    @Override
+    public void deleted(Table table, Key key, long bytes) {
+        engine.space().deleted(table, key, bytes);
     }
 
     @Override

@@ -3,14 +3,21 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Change;
+import dev.stator.node.port.NoTelemetry;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage.Lookup;
 import dev.stator.node.port.Table;
+import dev.stator.node.record.RecordCompanion;
+import dev.stator.node.record.RecordReader;
+import dev.stator.node.record.Records;
+import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +26,7 @@ class SpaceReclaimerTest extends OpenEngine {
     private static final int MIB = 1 << 20;
     private static final int KEYS = 200;
     private static final int VALUE_BYTES = 32 << 10;
+    private static final double FILLING = 0.86;
     private static final double FULL = 0.95;
 
     @BeforeEach
@@ -43,12 +51,7 @@ class SpaceReclaimerTest extends OpenEngine {
 
     @Test
     void deletedValuesAndHintsMakeRoomOnAFullDisk() {
-        List<Change> deletes = new ArrayList<>();
-        for (int i = 0; i < KEYS; i++) {
-            deletes.add(new Change.Put(Table.RECORDS, Key.of("key" + i), TestRecords.record("")));
-            deletes.add(new Change.Drop(Table.HINTS, Key.of("key" + i)));
-        }
-        write(deletes);
+        deleteAll();
         assertThat(bytesOnDisk()).as("before").isGreaterThan(KEYS * VALUE_BYTES);
 
         engine.disk(FULL);
@@ -56,6 +59,44 @@ class SpaceReclaimerTest extends OpenEngine {
 
         assertThat(bytesOnDisk()).as("after").isLessThan(MIB);
         assertThat(shard.read("key7")).isEqualTo(new Lookup.Found(TestRecords.record("")));
+    }
+
+    @Test
+    void deletesAreRememberedOverARestart() throws IOException {
+        deleteAll();
+        reopen();
+
+        engine.disk(FILLING);
+
+        assertThat(reclaim()).isPositive();
+        assertThat(bytesOnDisk()).isLessThan(MIB);
+        reopen();
+        engine.disk(FILLING);
+        assertThat(reclaim()).as("compactions after another restart").isZero();
+    }
+
+    @Test
+    void smallDeletedShareIsCompactedOnlyByANodeThatRefusesWork() {
+        Key key = Key.of("key1");
+        long stored = engine.recordBytes(Span.of(key.partition(256), 256));
+        engine.space().deleted(Table.RECORDS, key, stored / 10);
+
+        engine.disk(FILLING);
+        assertThat(reclaim()).isZero();
+
+        engine.disk(FULL);
+        assertThat(reclaim()).isOne();
+    }
+
+    @Test
+    void droppedPartitionIsCompactedOnceThoughTheNodeRestarts() throws IOException {
+        write(List.of(new Change.DropPartition(1, 2)));
+        reopen();
+
+        assertThat(reclaim()).isOne();
+
+        reopen();
+        assertThat(reclaim()).isZero();
     }
 
     @Test
@@ -76,7 +117,7 @@ class SpaceReclaimerTest extends OpenEngine {
     @Test
     void deletedValuesStayWhileThereIsRoom() {
         long before = bytesOnDisk();
-        write(List.of(new Change.Drop(Table.RECORDS, Key.of("key1"))));
+        replace(Table.RECORDS, List.of(Key.of("key1")), StoredRecord.ABSENT);
 
         engine.disk(0.84);
         reclaim();
@@ -84,9 +125,38 @@ class SpaceReclaimerTest extends OpenEngine {
         assertThat(bytesOnDisk()).isEqualTo(before);
     }
 
-    private void reclaim() {
+    /** Returns the number of compactions. */
+    private int reclaim() {
+        int compactions = 0;
         while (engine.space().reclaimNext()) {
             assertThat(bytesOnDisk()).isPositive();
+            compactions++;
+        }
+        return compactions;
+    }
+
+    private void deleteAll() {
+        List<Key> keys =
+                IntStream.range(0, KEYS).mapToObj(i -> Key.of("key" + i)).toList();
+        replace(Table.RECORDS, keys, TestRecords.record(""));
+        replace(Table.HINTS, keys, StoredRecord.ABSENT);
+    }
+
+    private void replace(Table table, List<Key> keys, StoredRecord next) {
+        Records records = new Records(shard.storage(), table, new NoTelemetry(), 0, RecordCompanion.NONE);
+        for (Key key : keys) {
+            TestShard.Write write = shard.new Write();
+            shard.onLoop(() -> {
+                records.take(key, RecordReader.ifFound(record -> {
+                    if (next.state().isAbsent()) {
+                        records.drop(key, write);
+                    } else {
+                        records.write(key, next, write);
+                    }
+                }));
+                return true;
+            });
+            write.awaitSettled();
         }
     }
 
