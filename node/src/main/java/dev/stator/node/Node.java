@@ -42,7 +42,6 @@ import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.hotspot.DefaultExports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -65,7 +64,6 @@ final class Node {
     private static final int FILES_CHECK_SECONDS = 2;
     private static final int LINKS_CHECK_SECONDS = 2;
     private static final int RESERVE_DIVISOR = 20;
-    private static final int TABLES_PER_DISK = 256;
     private static final int OPERATIONS_MAX = 4096;
     private static final int PARTITIONS_SAMPLED = 16;
     private static final long UNREAD_MILLIS = 30_000;
@@ -210,18 +208,12 @@ final class Node {
                 config.adminPort());
     }
 
-    /** Small disks have small buffers and tables, since compaction needs free space for several of them. */
     private RocksOptions rocksOptions() {
-        long most = Math.max(MIB, diskBytes() / TABLES_PER_DISK);
-        return new RocksOptions(
+        return RocksOptions.of(
                 config.blockCacheBytes(),
-                Math.min(config.writeBufferBytes(), most),
-                Math.min(Math.max(config.writeBufferBytes(), 8 * MIB), most),
-                3,
-                2,
-                1024,
-                4 * MIB,
-                Duration.ofMillis(800));
+                config.writeBufferBytes(),
+                Runtime.getRuntime().availableProcessors(),
+                diskBytes());
     }
 
     /** The size of the disk reserve: enough to open the database, and a small part of a small disk. */

@@ -173,7 +173,7 @@ public record NodeConfig(
                     lifetimes(),
                     capacity.shards(integer("shards", 0, 0, 256)),
                     number("recordCacheBytes", capacity.recordCacheBytes(), 1 << 20, Integer.MAX_VALUE),
-                    number("blockCacheBytes", capacity.blockCacheBytes(), 1 << 20, Integer.MAX_VALUE),
+                    number("blockCacheBytes", capacity.blockCacheBytes(), 1 << 20, 1L << 40),
                     number("writeBufferBytes", capacity.writeBufferBytes(), 1 << 20, 1 << 30),
                     integer("lingerMillis", 0, 0, 60_000),
                     path("http.certificate"),

@@ -35,10 +35,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Metrics that are computed at each scrape: ring, disk, queues and certificates. */
 final class NodeMetrics extends Collector {
-    /** Properties of the whole database; the number of keys is that of the records alone. */
+    /** Properties of the whole database; keys and blobs are those of the records alone. */
     private static final List<String> ROCKSDB_GAUGES = List.of(
             "rocksdb.estimate-num-keys",
             "rocksdb.block-cache-usage",
+            "rocksdb.blob-cache-usage",
+            "rocksdb.total-blob-file-size",
+            "rocksdb.live-blob-file-garbage-size",
+            "rocksdb.num-blob-files",
+            "rocksdb.actual-delayed-write-rate",
             "rocksdb.num-running-compactions",
             "rocksdb.is-write-stopped");
 
@@ -281,6 +286,10 @@ final class NodeMetrics extends Collector {
         all.add(counter("stator_commit_syncs", "Fsyncs of the log.", (double) statistics.syncs()));
         all.add(counter("stator_commit_sync_seconds", "Time in fsyncs.", statistics.syncNanos() / 1e9));
         all.add(gauge("stator_commit_queue_bytes", "Writes that are not durable yet.", statistics.queuedBytes()));
+        all.add(counter(
+                "stator_commit_stall_seconds",
+                "Time in which writes waited for flushes or compaction.",
+                engine.stallMicros() / 1e6));
         for (String property : ROCKSDB_GAUGES) {
             rocksdb(all, property, "", engine.property(property));
         }

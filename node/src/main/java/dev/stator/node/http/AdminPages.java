@@ -170,7 +170,7 @@ final class AdminPages implements Resources {
 
     /** Returns the size of the database, without other files on the disk. */
     private long databaseBytes() {
-        File[] files = data.resolve("db").toFile().listFiles((folder, name) -> name.matches(".*\\.(sst|log)"));
+        File[] files = data.resolve("db").toFile().listFiles((folder, name) -> name.matches(".*\\.(sst|blob|log)"));
         return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
     }
 

@@ -1,6 +1,8 @@
 package dev.stator.node.rocks;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -16,16 +18,53 @@ import org.rocksdb.RocksDBException;
  */
 final class DatabaseFiles {
     private static final Pattern LOG = Pattern.compile("[0-9]{6,}\\.log");
+    private static final int BLOB_FOOTER_BYTES = 32;
+    private static final int BLOB_FOOTER_START = 0x378f2400;
+
+    /** RocksDB lists its files under the lock that flushes and writes need, so many files are checked less often. */
+    private static final int FILES_PER_CALL = 1_000;
 
     private final Path directory;
     private long newestLog; // RocksDB deletes older logs only
+    private int callsToSkip;
 
     DatabaseFiles(Path directory) {
         this.directory = directory;
     }
 
+    /** Refuses a missing or truncated blob file at the start. RocksDB checks tables, but opens blob files later. */
+    void requireWholeBlobFiles(RocksDB database) throws IOException, RocksDBException {
+        database.disableFileDeletions();
+        try {
+            for (String name : needed(database)) {
+                Path file = directory.resolve(name);
+                if (name.endsWith(".blob") && !(Files.exists(file) && hasBlobFooter(file))) {
+                    throw new DataDirectoryException("the database in " + directory + " cannot be opened: " + file
+                            + (Files.exists(file) ? " is damaged" : " is missing") + DataDirectory.WHAT_TO_DO);
+                }
+            }
+        } finally {
+            database.enableFileDeletions();
+        }
+    }
+
+    private static boolean hasBlobFooter(Path file) throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "r")) {
+            if (bytes.length() < BLOB_FOOTER_BYTES) {
+                return false;
+            }
+            bytes.seek(bytes.length() - BLOB_FOOTER_BYTES);
+            return bytes.readInt() == BLOB_FOOTER_START;
+        }
+    }
+
     void requireAll(RocksDB database) throws IOException, RocksDBException {
+        if (callsToSkip > 0) {
+            callsToSkip--;
+            return;
+        }
         Set<String> missing = new TreeSet<>(needed(database));
+        callsToSkip = missing.size() / FILES_PER_CALL;
         String[] names = directory.toFile().list();
         List<String> present = names == null ? List.of() : List.of(names);
         present.forEach(missing::remove);

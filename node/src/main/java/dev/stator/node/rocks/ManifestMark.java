@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -19,10 +20,14 @@ final class ManifestMark implements AutoCloseable {
     private static final String PREFIX = "MANIFEST-";
     private static final int LENGTH_BITS = 36;
 
+    /** RocksDB tells the length only with a list of all files, and the next fsync waits for that list. */
+    private static final int FILES_PER_SECOND = 1_000;
+
     private final Path database;
     private final SyncedMark mark;
     private Path manifest;
     private long length;
+    private long nextListNanos = System.nanoTime();
 
     ManifestMark(Path database, Path file) throws IOException {
         this.database = database;
@@ -41,12 +46,17 @@ final class ManifestMark implements AutoCloseable {
         }
     }
 
-    /** Records the synced length if the length of the file has changed. One thread at a time. */
+    /**
+     * Records the synced length if the length of the file has changed; with thousands of files, some seconds later.
+     * One thread at a time.
+     */
     void update(RocksDB opened) throws IOException, RocksDBException {
-        if (length > 0 && manifest.toFile().length() == length) {
+        if (System.nanoTime() - nextListNanos < 0
+                || (length > 0 && manifest.toFile().length() == length)) {
             return;
         }
         RocksDB.LiveFiles live = opened.getLiveFiles(false);
+        nextListNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(live.files.size() / FILES_PER_SECOND);
         for (String file : live.files) {
             String name = file.substring(file.lastIndexOf('/') + 1);
             if (name.startsWith(PREFIX)) {

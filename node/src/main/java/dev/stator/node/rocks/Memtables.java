@@ -12,9 +12,23 @@ package dev.stator.node.rocks;
 record Memtables(long bytes, int perFlush, int most) {
     private static final long BYTES_WANTED = 4 * 1024 * 1024;
     private static final int PER_FLUSH_MAX = 8;
+    private static final long FLUSH_BYTES_MIN = 1024 * 1024;
+
+    /** The records get all write buffers but one. The other families share that one, each with two flushes. */
+    static Memtables of(Family family, long writeBufferBytes, int writeBuffersMax) {
+        return switch (family) {
+            case RECORDS -> of(writeBufferBytes, writeBuffersMax - 1);
+            case NOTES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 4), 2);
+            case HINTS, LEAVES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 8), 2);
+        };
+    }
 
     static Memtables of(long writeBufferBytes, int writeBuffersMax) {
         int perFlush = (int) Math.max(1, Math.min(writeBufferBytes / BYTES_WANTED, PER_FLUSH_MAX));
         return new Memtables(writeBufferBytes / perFlush, perFlush, perFlush * writeBuffersMax);
+    }
+
+    long flushBytes() {
+        return bytes * perFlush;
     }
 }

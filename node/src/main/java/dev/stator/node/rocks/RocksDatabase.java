@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -26,6 +27,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Holder;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -46,6 +48,7 @@ final class RocksDatabase implements AutoCloseable {
     private final CompactRangeOptions compactOptions;
     private final RocksLog log;
     private final DatabaseFiles files;
+    private final AtomicLong rangeCompactions = new AtomicLong();
     private boolean isClosed;
 
     /** @param buffersLog see {@link RocksLog} */
@@ -106,10 +109,11 @@ final class RocksDatabase implements AutoCloseable {
             compactOptions = own(new CompactRangeOptions()
                     .setExclusiveManualCompaction(false) // writes go on, and need compaction too
                     .setCanceled(false)); // otherwise a running compaction does not see a later change
+            files = new DatabaseFiles(directory.database());
+            files.requireWholeBlobFiles(database);
             directory.databaseCreated();
             manifest.update(database);
             log = own(new RocksLog(database, families, mark, manifest, buffersLog, directory.acceptsLoss()));
-            files = new DatabaseFiles(directory.database());
             directory.lossAccepted();
         } catch (RocksDBException | IOException | RuntimeException e) {
             closeNatives();
@@ -128,7 +132,12 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Looks in memory only: false if the key does not exist; otherwise {@code value} is set if memory holds it. */
     boolean mayExistInMemory(Family family, byte[] key, Holder<byte[]> value) {
-        return database.keyMayExist(handle(family), readOptions, key, value);
+        boolean mayExist = database.keyMayExist(handle(family), readOptions, key, value);
+        byte[] found = value.getValue();
+        if (found != null && found.length == 0) { // RocksDB gives this for some misses of its cache; no record is empty
+            value.setValue(null);
+        }
+        return mayExist;
     }
 
     byte @Nullable [] get(Family family, byte[] key) throws RocksDBException {
@@ -199,6 +208,17 @@ final class RocksDatabase implements AutoCloseable {
     /** Flushes and compacts the keys between these, which frees the space of deleted records. Null means no bound. */
     void compact(Family family, byte @Nullable [] first, byte @Nullable [] end) throws RocksDBException {
         database.compactRange(handle(family), first, end, compactOptions);
+        rangeCompactions.incrementAndGet();
+    }
+
+    /** How often {@link #compact} has ended. It leaves garbage in blob files, which {@link BlobFiles} then frees. */
+    long rangeCompactions() {
+        return rangeCompactions.get();
+    }
+
+    /** Changes options of the records until the database closes. */
+    void change(MutableColumnFamilyOptions options) throws RocksDBException {
+        database.setOptions(handle(Family.RECORDS), options);
     }
 
     /** The name of the first note that begins with {@code prefix}, whose last byte is less than 0xff. */
@@ -245,6 +265,16 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    /** Any thread, also after the database is closed. */
+    synchronized long stallMicros() {
+        try {
+            Map<String, String> counts = isClosed ? Map.of() : database.getMapProperty("rocksdb.dbstats");
+            return Long.parseLong(counts.getOrDefault("db.user_write_stall_micros", "0"));
+        } catch (RocksDBException e) { // no such property
+            return 0;
+        }
+    }
+
     /** The sum of a numeric property that each column family has. Any thread. */
     synchronized OptionalLong propertySum(String name) {
         try {
@@ -261,12 +291,20 @@ final class RocksDatabase implements AutoCloseable {
         }
         try (Slice first = new Slice(RecordKey.before(span.first()));
                 Slice last = new Slice(RecordKey.after(span.last()))) {
-            return database.getApproximateSizes(
-                            handle(Family.RECORDS),
-                            List.of(new Range(first, last)),
-                            SizeApproximationFlag.INCLUDE_FILES,
-                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+            List<Range> range = List.of(new Range(first, last));
+            ColumnFamilyHandle records = handle(Family.RECORDS);
+            long inTables = database.getApproximateSizes(records, range, SizeApproximationFlag.INCLUDE_FILES)[0];
+            long inMemory = database.getApproximateMemTableStats(records, range.get(0)).size;
+            return inMemory + inTables + (long) (inTables * blobBytesPerTableByte());
         }
+    }
+
+    /** Keys are hashed, so each span has as large a share of the blobs as of the tables. */
+    private double blobBytesPerTableByte() {
+        long blobs = property("rocksdb.live-blob-file-size").orElse(0)
+                - property("rocksdb.live-blob-file-garbage-size").orElse(0);
+        return (double) blobs
+                / Math.max(1, property("rocksdb.live-sst-files-size").orElse(0));
     }
 
     /**

@@ -40,6 +40,7 @@ public final class RocksEngine implements AutoCloseable {
     private final CommitCounters counters;
     private final ReadPool readPool;
     private final SpaceReclaimer space;
+    private final BlobFiles blobs;
     private final ExecutorService ringSaver;
     private final Consumer<IOException> onFatal;
     private final boolean acknowledgesAfterSync;
@@ -61,6 +62,7 @@ public final class RocksEngine implements AutoCloseable {
                 commitLog, options.groupBytesMax(), options.bufferedSyncDelay().toNanos(), counters, onFatal);
         this.readPool = new ReadPool(options.readThreads(), options.queuedReadsMax());
         this.space = new SpaceReclaimer(database);
+        this.blobs = new BlobFiles(database, options);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
     }
 
@@ -87,6 +89,7 @@ public final class RocksEngine implements AutoCloseable {
         RocksEngine engine = new RocksEngine(directory, database, commitLog.apply(database), options, onFatal);
         engine.groupCommit.start();
         engine.space.start();
+        engine.blobs.start();
         return engine;
     }
 
@@ -125,6 +128,11 @@ public final class RocksEngine implements AutoCloseable {
     /** Any thread. */
     public RocksStatistics statistics() {
         return counters.statistics(queuedBytes());
+    }
+
+    /** How long RocksDB has delayed or stopped writes, because flushes or compaction were behind. Any thread. */
+    public long stallMicros() {
+        return database.stallMicros();
     }
 
     /**
@@ -169,6 +177,7 @@ public final class RocksEngine implements AutoCloseable {
             readPool.close();
             groupCommit.close();
             space.close();
+            blobs.close();
             ringSaver.shutdown();
             while (!ringSaver.awaitTermination(1, TimeUnit.MINUTES)) {
                 log.warn("still waiting for a ring to be saved path={}", directory);
@@ -221,6 +230,11 @@ public final class RocksEngine implements AutoCloseable {
     /** Takes a measurement of the disk: the fuller it is, the sooner the space of deleted records is freed. */
     public void disk(double usedShare) {
         space.disk(usedShare);
+        blobs.disk(usedShare);
+    }
+
+    BlobFiles blobs() {
+        return blobs;
     }
 
     boolean read(Runnable read) {

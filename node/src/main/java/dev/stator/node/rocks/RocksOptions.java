@@ -5,12 +5,14 @@ import java.time.Duration;
 /**
  * The limits of one node's engine.
  *
- * @param blockCacheBytes memory for blocks, indexes and filters of tables; the loop itself reads a record that is in
- *     this cache or in a write buffer. A larger cache saves disk reads
+ * @param blockCacheBytes memory for blobs, and for blocks, indexes and filters of tables; the loop itself reads a
+ *     record that is in this cache or in a write buffer. A larger cache saves disk reads
  * @param writeBufferBytes the size of a flush (see {@link Memtables}). Larger buffers make fewer and larger tables and
  *     less compaction, but a longer log to replay after a crash
  * @param tableBytes the size of a table on disk. Compaction needs free space for about a dozen
- * @param writeBuffersMax the limit of write buffers in memory; when all are full, writes wait for a flush
+ * @param writeBuffersMax the limit of write buffers in memory, of all column families together; when those of a family
+ *     are full, writes wait for a flush
+ * @param backgroundJobs the threads for flushes and compactions; a quarter of them, and at least one, flush
  * @param readThreads the number of parallel reads from disk
  * @param queuedReadsMax the limit of reads that wait for a thread; further reads fail with "busy" at once
  * @param groupBytesMax the limit of one commit group; a larger write forms a group of its own
@@ -21,23 +23,47 @@ public record RocksOptions(
         long writeBufferBytes,
         long tableBytes,
         int writeBuffersMax,
+        int backgroundJobs,
         int readThreads,
         int queuedReadsMax,
         long groupBytesMax,
         Duration bufferedSyncDelay) {
     private static final long MIB = 1024 * 1024;
+    private static final int TABLES_PER_DISK_MIN = 256;
+    private static final int TABLES_PER_DISK = 4096;
+    private static final long TABLE_BYTES_MAX = 256 * MIB;
 
     public RocksOptions {
         if (blockCacheBytes < MIB || writeBufferBytes < MIB || groupBytesMax < 1) {
             throw new IllegalArgumentException("block cache and write buffers have at least 1 MiB, a group a byte: "
                     + blockCacheBytes + ", " + writeBufferBytes + ", " + groupBytesMax);
         }
-        if (writeBuffersMax < 2 || readThreads < 1 || queuedReadsMax < 1) {
-            throw new IllegalArgumentException("at least 2 write buffers, 1 read thread, 1 queued read: "
+        if (writeBuffersMax < 3 || readThreads < 1 || queuedReadsMax < 1) {
+            throw new IllegalArgumentException("at least 3 write buffers, 1 read thread, 1 queued read: "
                     + writeBuffersMax + ", " + readThreads + ", " + queuedReadsMax);
         }
         if (bufferedSyncDelay.isNegative() || bufferedSyncDelay.compareTo(Duration.ofSeconds(1)) > 0) {
             throw new IllegalArgumentException("buffered writes are synced within a second, not " + bufferedSyncDelay);
         }
+    }
+
+    /**
+     * The limits for a node of this size. Small disks have small buffers and tables, since compaction needs free space
+     * for several of them. Large disks have large tables, since all stay open. Read threads mostly wait for the disk,
+     * which serves many reads at a time.
+     */
+    public static RocksOptions of(long blockCacheBytes, long writeBufferBytes, int processors, long diskBytes) {
+        long most = Math.max(MIB, diskBytes / TABLES_PER_DISK_MIN);
+        long least = Math.max(writeBufferBytes, 8 * MIB);
+        return new RocksOptions(
+                blockCacheBytes,
+                Math.min(writeBufferBytes, most),
+                Math.min(Math.max(least, Math.min(diskBytes / TABLES_PER_DISK, TABLE_BYTES_MAX)), most),
+                3,
+                Math.min(Math.max(2, processors / 2 + 1), 8),
+                Math.min(Math.max(8, 4 * processors), 64),
+                1024,
+                4 * MIB,
+                Duration.ofMillis(800));
     }
 }

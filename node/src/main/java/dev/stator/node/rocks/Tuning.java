@@ -3,6 +3,7 @@ package dev.stator.node.rocks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Properties;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -27,7 +28,8 @@ import org.rocksdb.WALRecoveryMode;
  * <ul>
  *   <li><b>One writer thread</b> (group commit's): concurrent memtable writes and pipelined writes would cost
  *       synchronisation and gain nothing.
- *   <li><b>Bloom filters for memtables and tables</b>: a read of an absent key loads no block.
+ *   <li><b>Bloom filters for the memtables and tables of records and hints</b>: a read of an absent key loads no block.
+ *       Leaves and notes are read by range, which filters do not help.
  *   <li><b>Point-in-time recovery of the log</b>: replay ends at the first incomplete record, so RocksDB accepts every
  *       torn tail that a power loss leaves, even one with holes. The stricter modes refuse such a tail, or cannot
  *       recycle log files. {@link SyncedMark} detects a log that was cut in its middle.
@@ -39,8 +41,12 @@ import org.rocksdb.WALRecoveryMode;
  *   <li><b>A lock-free block cache</b>, since all loops use it.
  *   <li><b>Four column families</b> ({@link Family}) under one log: filters and scans of records contain no hints or
  *       leaves.
+ *   <li><b>Records in blob files</b> ({@link BlobFiles}): compaction rewrites their keys alone.
+ *   <li><b>Compression of the last level and of blobs</b>, which hold nine tenths of the data. Tables of other levels
+ *       are soon rewritten. Leaves and notes are mostly hashes, which do not shrink.
  *   <li><b>Tables that mostly say what is deleted</b> are compacted at once: each scan would read over them.
- *   <li><b>Small tables on small disks</b>: compaction writes new tables before it deletes the old ones.
+ *   <li><b>Leveled compaction, and small tables on small disks</b>: compaction writes new tables before it deletes the
+ *       old ones. Universal compaction writes less, but needs as much free space as there is data.
  *   <li><b>All tables stay open</b>, so that a lookup in memory never opens a file.
  * </ul>
  */
@@ -49,70 +55,36 @@ final class Tuning implements AutoCloseable {
     private static final double DELETED_SHARE = 0.5;
     private static final int TABLES_COMPACTED_MAX = 12;
 
+    /** As many as RocksDB collects in level 0. */
+    private static final int FLUSHES_PER_BASE_LEVEL = 4;
+
+    /** A cached blob is one record, while a cached block holds its neighbours too. So blobs need the smaller part. */
+    private static final int BLOB_CACHE_DIVISOR = 4;
+
     private final Deque<AbstractNativeReference> natives = new ArrayDeque<>(); // the newest first
     private final RocksOptions options;
+    private final long blobCacheBytes;
     private final Cache blockCache;
 
     Tuning(RocksOptions options) {
         this.options = options;
-        this.blockCache = own(new HyperClockCache(options.blockCacheBytes(), 0, 0, false));
+        this.blobCacheBytes = options.blockCacheBytes() / BLOB_CACHE_DIVISOR;
+        this.blockCache = own(new HyperClockCache(options.blockCacheBytes() - blobCacheBytes, 0, 0, false));
     }
 
     /** @param buffersLog see {@link RocksLog} */
     DBOptions database(boolean buffersLog) {
-        return own(new DBOptions(all())).setManualWalFlush(buffersLog);
-    }
-
-    ColumnFamilyOptions family(Family family) {
-        return own(new ColumnFamilyOptions(all()));
-    }
-
-    @Override
-    public void close() {
-        natives.forEach(AbstractNativeReference::close);
-    }
-
-    private Options all() {
-        BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(blockCache)
-                .setCacheIndexAndFilterBlocks(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true) // RocksDB ignores it without that type of index
-                .setPinTopLevelIndexAndFilter(true)
-                .setFilterPolicy(own(new BloomFilter(10)))
-                .setWholeKeyFiltering(true)
-                .setOptimizeFiltersForMemory(true)
-                .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
-                .setChecksumType(ChecksumType.kXXH3)
-                .setFormatVersion(6)
-                .setBlockSize(4 * 1024);
-        Memtables memtables = Memtables.of(options.writeBufferBytes(), options.writeBuffersMax());
-        Options all = own(new Options());
-        all.setTablePropertiesCollectorFactory(
-                List.of(own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
-                        0, 0, DELETED_SHARE)))); // without a window
-        return all.setCreateMissingColumnFamilies(true)
+        return own(new DBOptions())
+                .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
-                .setTableFormatConfig(tables)
-                .setWriteBufferSize(memtables.bytes())
-                .setMinWriteBufferNumberToMerge(memtables.perFlush())
-                .setMaxWriteBufferNumber(memtables.most())
-                .setMemtablePrefixBloomSizeRatio(0.05)
-                .setMemtableWholeKeyFiltering(true)
-                .setMaxBytesForLevelBase(4 * options.writeBufferBytes())
-                .setTargetFileSizeBase(options.tableBytes())
-                .setMaxCompactionBytes(TABLES_COMPACTED_MAX * options.tableBytes())
-                .setLevelCompactionDynamicLevelBytes(true)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setMaxBackgroundJobs(2)
+                .setMaxBackgroundJobs(options.backgroundJobs())
                 .setMaxOpenFiles(-1)
                 .setBytesPerSync(MIB)
                 .setAllowConcurrentMemtableWrite(false)
                 .setEnableWriteThreadAdaptiveYield(false)
                 .setEnablePipelinedWrite(false)
-                .setRecycleLogFileNum(memtables.perFlush() + 1) // each memtable has a log file of its own
+                .setManualWalFlush(buffersLog)
+                .setRecycleLogFileNum(memtables(Family.RECORDS).perFlush() + 1) // a log file for each memtable
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
                 .setMaxTotalWalSize((options.writeBuffersMax() + 1) * options.writeBufferBytes())
                 .setStatsDumpPeriodSec(0)
@@ -120,6 +92,77 @@ final class Tuning implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
                 .setMaxLogFileSize(4 * MIB)
                 .setKeepLogFileNum(4);
+    }
+
+    ColumnFamilyOptions family(Family family) {
+        return switch (family) {
+            case RECORDS ->
+                readByKey(leveled(family, withBlobCache()))
+                        .setEnableBlobFiles(true)
+                        .setMinBlobSize(BlobPolicy.LARGE_BYTES)
+                        .setBlobFileSize(options.tableBytes())
+                        .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+            case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));
+            case LEAVES, NOTES ->
+                leveled(family, own(new ColumnFamilyOptions())).setTableFormatConfig(tables());
+        };
+    }
+
+    @Override
+    public void close() {
+        natives.forEach(AbstractNativeReference::close);
+    }
+
+    private Memtables memtables(Family family) {
+        return Memtables.of(family, options.writeBufferBytes(), options.writeBuffersMax());
+    }
+
+    /** The Java binding has no setter for this option. */
+    private ColumnFamilyOptions withBlobCache() {
+        Properties named = new Properties();
+        named.setProperty("blob_cache", Long.toString(blobCacheBytes));
+        return own(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(named));
+    }
+
+    private ColumnFamilyOptions leveled(Family family, ColumnFamilyOptions initial) {
+        Options all = own(new Options(own(new DBOptions()), initial)); // only this class takes collectors
+        all.setTablePropertiesCollectorFactory(
+                List.of(own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
+                        0, 0, DELETED_SHARE)))); // without a window
+        Memtables memtables = memtables(family);
+        return own(new ColumnFamilyOptions(all))
+                .setWriteBufferSize(memtables.bytes())
+                .setMinWriteBufferNumberToMerge(memtables.perFlush())
+                .setMaxWriteBufferNumber(memtables.most())
+                .setMaxBytesForLevelBase(FLUSHES_PER_BASE_LEVEL * memtables.flushBytes())
+                .setTargetFileSizeBase(options.tableBytes())
+                .setMaxCompactionBytes(TABLES_COMPACTED_MAX * options.tableBytes())
+                .setLevelCompactionDynamicLevelBytes(true)
+                .setCompressionType(CompressionType.NO_COMPRESSION);
+    }
+
+    private ColumnFamilyOptions readByKey(ColumnFamilyOptions family) {
+        return family.setTableFormatConfig(tables().setFilterPolicy(own(new BloomFilter(10)))
+                        .setPartitionFilters(true) // RocksDB ignores it without a partitioned index
+                        .setWholeKeyFiltering(true)
+                        .setOptimizeFiltersForMemory(true)
+                        .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash))
+                .setMemtablePrefixBloomSizeRatio(0.05)
+                .setMemtableWholeKeyFiltering(true)
+                .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION);
+    }
+
+    private BlockBasedTableConfig tables() {
+        return new BlockBasedTableConfig()
+                .setBlockCache(blockCache)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setPinL0FilterAndIndexBlocksInCache(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPinTopLevelIndexAndFilter(true)
+                .setChecksumType(ChecksumType.kXXH3)
+                .setFormatVersion(6)
+                .setBlockSize(4 * 1024);
     }
 
     private <T extends AbstractNativeReference> T own(T nativeObject) {

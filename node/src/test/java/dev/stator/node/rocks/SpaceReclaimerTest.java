@@ -46,7 +46,7 @@ class SpaceReclaimerTest extends OpenEngine {
 
     @Override
     RocksOptions options() {
-        return new RocksOptions(MIB, MIB, MIB, 3, 1, 100, MIB, Duration.ZERO);
+        return new RocksOptions(MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO);
     }
 
     @Test
@@ -77,7 +77,11 @@ class SpaceReclaimerTest extends OpenEngine {
 
     @Test
     void smallDeletedShareIsCompactedOnlyByANodeThatRefusesWork() {
-        Key key = Key.of("key1");
+        Key key = IntStream.range(0, KEYS)
+                .mapToObj(i -> Key.of("key" + i))
+                .filter(one -> engine.recordBytes(Span.of(one.partition(256), 256)) > 0) // it counts whole blocks
+                .findFirst()
+                .orElseThrow();
         long stored = engine.recordBytes(Span.of(key.partition(256), 256));
         engine.space().deleted(Table.RECORDS, key, stored / 10);
 
@@ -132,6 +136,7 @@ class SpaceReclaimerTest extends OpenEngine {
             assertThat(bytesOnDisk()).isPositive();
             compactions++;
         }
+        TestRecords.collectBlobs(engine);
         return compactions;
     }
 
@@ -170,6 +175,7 @@ class SpaceReclaimerTest extends OpenEngine {
     }
 
     private long bytesOnDisk() {
-        return engine.propertySum("rocksdb.total-sst-files-size").orElseThrow();
+        return engine.propertySum("rocksdb.total-sst-files-size").orElseThrow()
+                + engine.property("rocksdb.total-blob-file-size").orElseThrow();
     }
 }

@@ -24,7 +24,7 @@ import java.util.Set;
 /** Creates small values for the tests of this package. */
 final class TestRecords {
     static final RocksOptions OPTIONS =
-            new RocksOptions(48 << 20, 32 << 20, 32 << 20, 3, 2, 1024, 4 << 20, Duration.ofMillis(800));
+            new RocksOptions(48 << 20, 32 << 20, 32 << 20, 3, 2, 2, 1024, 4 << 20, Duration.ofMillis(800));
     static final StoreSettings SETTINGS = settings(Durability.FSYNC);
 
     private static final Actor ACTOR = new Actor(7, 1);
@@ -49,6 +49,19 @@ final class TestRecords {
 
     static String valueOf(StoredRecord record) {
         return new String(record.state().live().get(0).sibling().bytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns once the blob files have no more garbage than the engine allows. */
+    static void collectBlobs(RocksEngine engine) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        engine.blobs().steer(); // notices compactions of ranges
+        while (engine.blobs().steer()
+                || engine.property("rocksdb.num-running-compactions").orElseThrow() > 0) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new AssertionError("the collection of blobs does not end");
+            }
+            Thread.yield();
+        }
     }
 
     static RingState ring(long epoch) {

@@ -1,0 +1,191 @@
+package dev.stator.node.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stator.node.port.Span;
+import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/** Records in blob files are read, counted, checked and freed as records in tables are. */
+class BlobFilesTest extends OpenEngine {
+    private static final int MIB = 1 << 20;
+    private static final int KEYS = 200;
+    private static final int VALUE_BYTES = 40_000;
+    private static final long ALL_BYTES = (long) KEYS * VALUE_BYTES;
+
+    @BeforeEach
+    void fill() throws IOException {
+        write(0, KEYS, VALUE_BYTES);
+        reopen();
+    }
+
+    @Override
+    RocksOptions options() {
+        return new RocksOptions(4 * MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO);
+    }
+
+    @Test
+    void blobIsInMemoryOnceItWasRead() {
+        Lookup found = new Lookup.Found(record(7, VALUE_BYTES));
+
+        assertThat(shard.lookup("k7")).isEqualTo(new Lookup.NotInMemory());
+        assertThat(shard.read("k7")).isEqualTo(found);
+        assertThat(shard.lookup("k7")).isEqualTo(found);
+    }
+
+    @Test
+    void smallRecordsOfAStoreThatOutgrowsItsCacheAreBlobs() throws IOException {
+        engine.blobs().steer();
+        long before = blobBytes();
+
+        write(KEYS, KEYS + 1_000, 4_000);
+        flush();
+
+        assertThat(blobBytes() - before).isGreaterThan(4_000_000);
+    }
+
+    @Test
+    void sizeOfASpanIncludesItsBlobs() throws IOException {
+        write(KEYS, 5 * KEYS, VALUE_BYTES); // the estimate counts whole blocks of keys
+        flush();
+
+        assertThat(engine.recordBytes(Span.of(0, 2))).isBetween(5 * ALL_BYTES * 3 / 10, 5 * ALL_BYTES * 7 / 10);
+    }
+
+    @Test
+    void garbageBehindFilesWithoutAnyIsFreed() throws IOException {
+        for (int round = 0; round < 3; round++) {
+            write(KEYS, 2 * KEYS, VALUE_BYTES);
+        }
+        for (int i = KEYS; i < 2 * KEYS; i += 2) {
+            write(i, i + 1, 10);
+        }
+        flush();
+
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isLessThan(ALL_BYTES * 16 / 10);
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(shard.read("k" + i)).isEqualTo(new Lookup.Found(record(i, VALUE_BYTES)));
+        }
+    }
+
+    @Test
+    void damagedBlobIsAFailedReadAndNeverAbsent() throws IOException {
+        byte[] bytes = Files.readAllBytes(oldestFile());
+        bytes[VALUE_BYTES / 2] ^= 1;
+        Files.write(oldestFile(), bytes);
+
+        List<Lookup> failed = new ArrayList<>();
+        for (int i = 0; i < KEYS; i++) {
+            Lookup read = shard.read("k" + i);
+            if (!read.equals(new Lookup.Found(record(i, VALUE_BYTES)))) {
+                failed.add(read);
+                assertThat(shard.lookup("k" + i)).isEqualTo(new Lookup.NotInMemory());
+            }
+        }
+
+        assertThat(failed).singleElement().matches(read -> read instanceof Lookup.Failed one && one.isDamaged());
+    }
+
+    @Test
+    void fileThatIsDeletedFromARunningNodeIsNoticed() throws IOException {
+        Path file = oldestFile();
+        Files.delete(file);
+
+        assertThatThrownBy(engine::requireFiles).hasMessageContaining(String.valueOf(file.getFileName()));
+    }
+
+    @Test
+    void missingOrCutFileStopsTheStartAndCanBeRestored() throws IOException {
+        Path file = oldestFile();
+        byte[] whole = Files.readAllBytes(file);
+        engine.close();
+
+        Files.delete(file);
+        assertStartIsRefusedFor(file);
+        Files.write(file, Arrays.copyOf(whole, whole.length / 2));
+        assertStartIsRefusedFor(file);
+
+        Files.write(file, whole);
+        reopen();
+        assertThat(shard.read("k0")).isEqualTo(new Lookup.Found(record(0, VALUE_BYTES)));
+    }
+
+    /** Older releases set no option for blob files. */
+    @Test
+    void databaseWithoutOptionsForBlobsReadsAndKeepsThem() throws IOException, RocksDBException {
+        engine.close();
+        List<ColumnFamilyDescriptor> families = Stream.of(Family.values())
+                .map(family -> new ColumnFamilyDescriptor(family.title()))
+                .toList();
+
+        try (RocksDB raw = RocksDB.open(path.resolve("db").toString(), families, new ArrayList<>())) {
+            raw.compactRange();
+            assertThat(raw.get(RecordKey.of(Key.of("k7"))))
+                    .isEqualTo(record(7, VALUE_BYTES).encoded());
+        }
+
+        reopen();
+        assertThat(shard.read("k7")).isEqualTo(new Lookup.Found(record(7, VALUE_BYTES)));
+    }
+
+    private void assertStartIsRefusedFor(Path file) {
+        assertThatThrownBy(() ->
+                        RocksEngine.open(directory, options(), fatal -> {}).close())
+                .hasMessageContaining(String.valueOf(file.getFileName()))
+                .hasMessageContaining(DataDirectory.WHAT_TO_DO);
+    }
+
+    private void write(int first, int end, int bytes) {
+        for (int i = first; i < end; i++) {
+            TestShard.Write write = shard.write("k" + i, record(i, bytes));
+            if (i % 10 == 0 || i == end - 1) {
+                write.awaitSettled();
+            }
+        }
+    }
+
+    private void flush() throws IOException {
+        try {
+            engine.database().compact(Family.RECORDS, null, null);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private static StoredRecord record(int number, int bytes) {
+        byte[] value = new byte[bytes];
+        new SplittableRandom(number).nextBytes(value); // random bytes cannot be compressed
+        return TestRecords.record(value);
+    }
+
+    private long blobBytes() {
+        return engine.property("rocksdb.live-blob-file-size").orElseThrow();
+    }
+
+    private Path oldestFile() throws IOException {
+        try (Stream<Path> files = Files.list(path.resolve("db"))) {
+            return files.filter(file -> file.toString().endsWith(".blob"))
+                    .sorted()
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+}
