@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 public final class Records {
     public static final long LARGE_BYTES = 16 * 1024;
 
-    /** About what a record takes on disk beside its key and values. */
-    private static final int RECORD_BYTES = 64;
-
     private static final class Pending {
         private StoredRecord newest;
         private int unapplied;
@@ -374,7 +371,8 @@ public final class Records {
         } else {
             companion.replaced(key, before, record, batch);
         }
-        Written written = new Written(key, record, mine, isUsed, deletedBytes(key, before, record), progress);
+        Storage.Progress watched = Deletion.watched(storage, table, key, before, record, progress);
+        Written written = new Written(key, record, mine, isUsed, watched);
         if (isUsed) {
             storage.write(batch, written);
         } else {
@@ -382,17 +380,7 @@ public final class Records {
         }
     }
 
-    /** What a delete or a drop leaves behind on disk. Other writes fill the disk too, and so cause compaction. */
-    private static long deletedBytes(Key key, @Nullable StoredRecord before, StoredRecord after) {
-        if (before == null || after.state().valueSize() > 0) {
-            return 0;
-        }
-        return before.state().valueSize() + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
-    }
-
-    /**
-     * Completes after an fsync that begins now or later, for acknowledgements that changed nothing (PROTOCOL rule 9).
-     */
+    /** Completes after an fsync that begins now or later, for acknowledgements of no change (PROTOCOL rule 9). */
     public void sync(Storage.Progress progress) {
         storage.sync(progress);
     }
@@ -411,21 +399,14 @@ public final class Records {
         private final StoredRecord record;
         private final Pending mine;
         private final boolean isUsed;
-        private final long deletedBytes;
         private final Storage.Progress progress;
 
-        Written(
-                Key key,
-                StoredRecord record,
-                Pending mine,
-                boolean isUsed,
-                long deletedBytes,
-                Storage.Progress progress) {
+        Written(Key key, StoredRecord record, Pending mine, boolean isUsed, Storage.Progress progress) {
+
             this.key = key;
             this.record = record;
             this.mine = mine;
             this.isUsed = isUsed;
-            this.deletedBytes = deletedBytes;
             this.progress = progress;
         }
 
@@ -437,9 +418,6 @@ public final class Records {
                 pending.remove(key);
             }
             companion.applied(key);
-            if (deletedBytes > 0) {
-                storage.deleted(table, key, deletedBytes);
-            }
             if (!isDropped && isUsed) {
                 cache.put(key, record);
             } else if (!isDropped) {
