@@ -1,5 +1,6 @@
 package dev.stator.node;
 
+import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.Kernel;
@@ -212,14 +213,22 @@ final class NodeMetrics extends Collector {
                 new GaugeMetricFamily("stator_sweep_behind", "Members that purges wait for.", List.of("member"));
         sweep.behind().forEach(member -> behind.addMetric(List.of(member.toString()), 1));
         all.add(behind);
-        long[] counts = kernel.tombstonesWaiting();
+        PassProgress pass = kernel.passProgress();
         GaugeMetricFamily waiting = new GaugeMetricFamily(
                 "stator_tombstones_waiting",
                 "Old tombstones that cannot be purged yet, by what they wait for.",
                 List.of("for"));
-        waiting.addMetric(List.of("owners"), (double) counts[0]);
-        waiting.addMetric(List.of("sweep"), (double) counts[1]);
+        waiting.addMetric(List.of("owners"), (double) pass.forOwners());
+        waiting.addMetric(List.of("sweep"), (double) pass.forSweep());
         all.add(waiting);
+        all.add(gauge(
+                "stator_pass_seconds",
+                "How long the last background pass over all records took; 0 until one has ended.",
+                pass.lastMillis() / 1e3));
+        all.add(gauge(
+                "stator_pass_progress_ratio",
+                "How far the present background pass is, in the slowest shard.",
+                pass.share()));
     }
 
     private void internode(List<MetricFamilySamples> all) {
@@ -313,8 +322,8 @@ final class NodeMetrics extends Collector {
         return tasks;
     }
 
-    private static GaugeMetricFamily gauge(String name, String help, long value) {
-        return new GaugeMetricFamily(name, help, (double) value);
+    private static GaugeMetricFamily gauge(String name, String help, double value) {
+        return new GaugeMetricFamily(name, help, value);
     }
 
     private static CounterMetricFamily counter(String name, String help, double value) {

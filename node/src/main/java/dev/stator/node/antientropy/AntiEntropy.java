@@ -60,7 +60,6 @@ public final class AntiEntropy {
 
     private record Suspicion(Exchange exchange, Clock.Ticks ripe) {}
 
-    private final Settings settings;
     private final Clock clock;
     private final Timers timers;
 
@@ -91,7 +90,6 @@ public final class AntiEntropy {
             Horizon horizon,
             LinkedOwners linked,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
-        this.settings = settings;
         this.clock = ports.clock();
         this.timers = ports.timers();
 
@@ -110,10 +108,8 @@ public final class AntiEntropy {
         this.answers = new TreeAnswers(context, clockPruning);
         this.rounds = new Rounds(settings.shard(), settings.shards());
         this.healing = new Healing(context, timers, settings.writeQuorum());
-        this.tombstones = new Tombstones(context, timers);
-        this.check = new TreeCheck(
-                context, leaves, timers, healing::add, tombstones, clockPruning, settings.tombstoneMillis());
-
+        this.tombstones = new Tombstones(context, timers, settings.shards());
+        this.check = new TreeCheck(context, settings, healing::add, tombstones, clockPruning);
         records.reportDamage(healing::add);
     }
 
@@ -125,7 +121,7 @@ public final class AntiEntropy {
         healing.viewChanged(newView);
         tombstones.viewChanged(newView);
         clockPruning.viewChanged(newView);
-        check.viewChanged(newView, settings.shard(), settings.shards());
+        check.viewChanged(newView);
         pairsDue = rounds.due();
         if (!isRunning && (timer == null || rounds.isAnyDue())) {
             pause();
@@ -142,14 +138,9 @@ public final class AntiEntropy {
         sweepNumber = OptionalLong.of(sweep);
     }
 
-    /** How many keys hold old tombstones that wait for the owners' agreement, by the last pass. Any thread. */
-    public long tombstonesWaitingForOwners() {
-        return tombstones.waiting().forOwners();
-    }
-
-    /** How many keys hold old tombstones that wait for members to drain. Any thread. */
-    public long tombstonesWaitingForSweep() {
-        return tombstones.waiting().forSweep();
+    /** Any thread. */
+    public PassProgress passProgress() {
+        return check.progress();
     }
 
     /** Replaces the damaged record of this key by the other owners' states. */

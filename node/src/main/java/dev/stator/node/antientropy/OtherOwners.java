@@ -103,7 +103,7 @@ final class OtherOwners {
         }
     }
 
-    private boolean isPlacementStill() {
+    boolean isPlacementStill() {
         ClusterView now = view.get();
         return now != null
                 && now.ring().placement(partition).version() == placement.version()

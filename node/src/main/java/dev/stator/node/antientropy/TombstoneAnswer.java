@@ -39,7 +39,7 @@ final class TombstoneAnswer {
     /** A scan reads about this many records in the time of one seek. */
     private static final int RECORDS_PER_SEEK = 32;
 
-    private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);
+    private static final int PAGE_ENTRIES_MAX = 512;
 
     private final TreeContext context;
     private final CompareTombstones question;
@@ -79,7 +79,8 @@ final class TombstoneAnswer {
 
     /** The scan only spares reads: a key that it does not show, or that needs a mark, is read by itself afterwards. */
     private void scan(Span span, @Nullable Key after) {
-        context.storage().scan(Table.RECORDS, span, after, PAGE, scan -> {
+        Storage.PageLimit limit = context.ports().pace().page(PAGE_ENTRIES_MAX);
+        context.storage().scan(Table.RECORDS, span, after, limit, scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 List<Storage.Entry> entries = page.entries();
                 long asked = entries.stream().filter(this::check).count();

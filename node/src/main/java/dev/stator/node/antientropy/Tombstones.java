@@ -22,7 +22,10 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,16 +46,29 @@ import org.jspecify.annotations.Nullable;
  *
  * In a linked store a round of {@link LinkedOwners} takes the place of the first two steps.
  *
- * <p>At most {@value #BATCHES_MAX} batches of keys are under way. The next pass finds the others. One loop.
+ * <p>Keys go in batches. Few batches read or ask at a time, and many wait for their second question. The pass waits
+ * while there is no room for another batch. It does not wait while batches fail: the next pass finds their keys again.
+ * One loop.
  */
 final class Tombstones {
     /** The pause between the two questions. No message that was under way before it remains (PROTOCOL rule 15). */
     private static final long QUIET_MILLIS = Message.AGE_MILLIS_MAX;
 
-    private static final int BATCHES_MAX = 32;
+    /** The heap of a node for keys in batches. Keys of 30 bytes fill it at 10,000 agreements a second. */
+    private static final long NODE_BYTES_MAX = 16 << 20;
+
+    private static final long SHARD_BYTES_MIN = 1 << 20;
+    private static final int PER_KEY_BYTES = 128;
+
+    /** How many batches of a node, and of a shard, read or ask at a time. Each shard has one at least. */
+    private static final int NODE_STEPS_MAX = 16;
+
+    private static final int SHARD_STEPS_MAX = 4;
     private static final int REPAIRS_MAX = 1_000;
 
     private record Difference(Fence fence, StoreId owner, Key key) {}
+
+    private record Waiter(BooleanSupplier mayGoOn, Runnable then) {}
 
     /**
      * How many keys with old tombstones a pass has found that wait for the owners' agreement, or for members to drain.
@@ -61,20 +77,26 @@ final class Tombstones {
 
     private final TreeContext context;
     private final Timers timers;
+    private final FewAtOnce steps;
+    private final long bytesMax;
     private final List<KeySum> toAgree = new ArrayList<>();
     private final List<KeySum> toPurge = new ArrayList<>();
     private final Set<Difference> toRepair = new LinkedHashSet<>();
     private boolean isRepairing;
     private @Nullable ClusterView view;
     private SweepSeen sweep = SweepSeen.NONE;
-    private int batches;
+    private long bytes; // of the keys of all batches
+    private boolean isBlocked;
+    private @Nullable Waiter pass;
     private long forOwners;
     private long forSweep;
     private volatile Waiting waiting = new Waiting(0, 0); // written on the loop alone
 
-    Tombstones(TreeContext context, Timers timers) {
+    Tombstones(TreeContext context, Timers timers, int shards) {
         this.context = context;
         this.timers = timers;
+        this.steps = new FewAtOnce(Math.max(1, Math.min(SHARD_STEPS_MAX, NODE_STEPS_MAX / shards)));
+        this.bytesMax = Math.max(SHARD_BYTES_MIN, NODE_BYTES_MAX / shards);
     }
 
     void viewChanged(ClusterView newView) {
@@ -90,119 +112,213 @@ final class Tombstones {
         return waiting;
     }
 
-    /** The pass has found this record. */
-    void check(Key key, StoredRecord record) {
+    /**
+     * The pass has found this record. All records since {@link #beginBatches} are of one partition.
+     *
+     * @return whether the record is due for a step towards its purge
+     */
+    boolean check(Key key, StoredRecord record) {
         ClusterView now = view;
         if (now == null) {
-            return;
+            return false;
+        }
+        PurgeDecision decision =
+                PurgeDecision.of(record, now.placementOf(key), context.horizon().limits(), sweep.drained());
+        if (decision == PurgeDecision.KEEP) {
+            return false;
+        }
+        if (decision == PurgeDecision.WAIT) {
+            forSweep++;
+            return false;
         }
         KeySum sum = new KeySum(key, LeafSum.of(key, record.state()));
-        switch (PurgeDecision.of(record, now.placementOf(key), context.horizon().limits(), sweep.drained())) {
-            case KEEP -> {}
-            case LEAVE_TREE -> {
-                forOwners++;
-                if (context.linked().linkSet() == 0) {
-                    mark(sum, Mark.OldTombstones.NOT_AGREED);
-                }
-                toAgree.add(sum);
-            }
-            case AGREE -> {
-                forOwners++;
-                toAgree.add(sum);
-            }
-            case WAIT -> forSweep++;
-            case PURGE -> toPurge.add(sum);
+        if (decision == PurgeDecision.PURGE) {
+            toPurge.add(sum);
+        } else {
+            forOwners++;
+            toAgree.add(sum);
         }
+        if (toPurge.size() == CompareTombstones.KEYS_MAX) {
+            begin(toPurge, Batch::purge);
+        } else if (toAgree.size() == CompareTombstones.KEYS_MAX) {
+            begin(toAgree, Batch::agree);
+        }
+        return true;
     }
 
-    /** All records found since the last call are of this partition. */
-    void endPage(int partition) {
-        ClusterView now = view;
-        if (now != null) {
-            batches(toAgree, keys -> new Batch(now, partition).agree(keys));
-            batches(toPurge, keys -> new Batch(now, partition).purge(keys));
-        }
-        toAgree.clear();
-        toPurge.clear();
+    /** Begins the batches that are not full. */
+    void beginBatches() {
+        begin(toAgree, Batch::agree);
+        begin(toPurge, Batch::purge);
     }
 
-    void endPass() {
+    /** Has the last batch ended without any key that all owners agree on? Then haste is of no use. */
+    boolean isBlocked() {
+        return isBlocked;
+    }
+
+    /** Runs {@code then} once the pass may read its next page: inside the call if it may. */
+    void whenRoom(Runnable then) {
+        pass = new Waiter(() -> isBlocked || hasRoom(), then);
+        wakePass();
+    }
+
+    /** Runs {@code then} once all batches have ended. */
+    void endPass(Runnable then) {
         waiting = new Waiting(forOwners, forSweep);
         forOwners = 0;
         forSweep = 0;
+        pass = new Waiter(() -> bytes == 0, then);
+        wakePass();
     }
 
-    private void batches(List<KeySum> all, Consumer<List<KeySum>> begin) {
-        for (int from = 0; from < all.size() && batches < BATCHES_MAX; from += CompareTombstones.KEYS_MAX) {
-            batches++;
-            begin.accept(List.copyOf(all.subList(from, Math.min(all.size(), from + CompareTombstones.KEYS_MAX))));
+    private boolean hasRoom() {
+        return bytes < bytesMax && !steps.isAnyWaiting();
+    }
+
+    private void wakePass() {
+        Waiter waiter = pass;
+        if (waiter != null && waiter.mayGoOn().getAsBoolean()) {
+            pass = null;
+            waiter.then().run();
         }
+    }
+
+    private void begin(List<KeySum> keys, Consumer<Batch> first) {
+        ClusterView now = view;
+        if (now != null && !keys.isEmpty() && (hasRoom() || !isBlocked)) {
+            Batch batch = new Batch(now, List.copyOf(keys));
+            bytes += batch.weight;
+            first.accept(batch);
+        }
+        keys.clear();
+    }
+
+    /** @param step gets the task that it runs when it neither reads nor asks any more */
+    private void step(Consumer<Runnable> step) {
+        steps.add(ended -> step.accept(() -> {
+            ended.run();
+            wakePass();
+        }));
     }
 
     private final class Batch {
         private final int partition;
         private final OtherOwners owners;
         private final long linkSet = context.linked().linkSet();
+        private final long weight;
+        private List<KeySum> keys; // without those that an owner has objected to
 
-        Batch(ClusterView seen, int partition) {
-            this.partition = partition;
+        Batch(ClusterView seen, List<KeySum> keys) {
+            this.partition = keys.get(0).key().partition(context.partitions());
             this.owners = new OtherOwners(context, seen, () -> view, partition);
+            this.weight = keys.stream()
+                    .mapToLong(key -> PER_KEY_BYTES + key.key().bytes().length)
+                    .sum();
+            this.keys = keys;
         }
 
-        void agree(List<KeySum> keys) {
+        void agree() {
             if (linkSet != 0) {
-                context.linked().agree(keys, () -> batches--);
+                step(ended -> context.linked().agree(keys, ended, noted -> end(noted > 0)));
                 return;
             }
-            ask(
-                    keys,
-                    (now, ignored) -> timers.after(
-                            QUIET_MILLIS,
-                            () -> ask(now, (still, largest) -> {
-                                int placement = owners.placement().version();
-                                still.forEach(key -> mark(key, new Mark.OldTombstones(placement, largest)));
-                                batches--;
-                            })));
+            step(ended -> change(
+                    (key, done) -> OldMark.add(context, key.key(), done),
+                    () -> ask(ended, ignored -> {
+                        timers.after(QUIET_MILLIS, this::agreeAgain);
+                        ended.run();
+                    })));
         }
 
-        void purge(List<KeySum> keys) {
-            ask(keys, (same, ignored) -> {
-                same.forEach(this::purge);
-                batches--;
+        private void agreeAgain() {
+            finish((key, record, largest) -> {
+                Mark mark = new Mark.OldTombstones(owners.placement().version(), largest);
+                context.records().write(key, record.withMark(mark), false, Storage.Progress.UNWATCHED);
             });
         }
 
-        /** If an owner is silent or refuses, the attempt ends, and the next pass begins another one. */
-        private void ask(List<KeySum> keys, Agreed then) {
+        void purge() {
+            finish((key, record, ignored) -> {
+                if (PurgeDecision.of(
+                                record, owners.placement(), context.horizon().limits(), sweep.drained())
+                        == PurgeDecision.PURGE) {
+                    context.telemetry().count(Telemetry.Counter.PURGED);
+                    context.records().drop(key, Storage.Progress.UNWATCHED);
+                }
+            });
+        }
+
+        /** Asks the owners for the last time, and acts on each record that they agree on. */
+        private void finish(Agreed act) {
+            step(ended -> ask(
+                    ended,
+                    largest ->
+                            change((key, done) -> take(key, record -> act.on(key.key(), record, largest), done), () -> {
+                                end(true);
+                                ended.run();
+                            })));
+        }
+
+        /** Waits for the disk, so that the writes of batches do not pile up before it. */
+        private void change(BiConsumer<KeySum, Runnable> each, Runnable then) {
+            long before = context.records().writes();
+            FewAtOnce.readEach(keys, each, () -> {
+                if (context.records().writes() == before) {
+                    then.run();
+                } else {
+                    context.records().sync(Storage.Progress.whenDurable(then));
+                }
+            });
+        }
+
+        /** Takes the record if it still has these live versions. Else the next pass finds it again. */
+        private void take(KeySum key, Consumer<StoredRecord> then, Runnable done) {
+            Consumer<StoredRecord> found = record -> {
+                if (LeafSum.of(key.key(), record.state()).equals(key.sum()) && isStillProven()) {
+                    then.accept(record);
+                }
+                done.run();
+            };
+            context.records().takeWhole(key.key(), RecordReader.of(found, done));
+        }
+
+        private boolean isStillProven() {
+            return owners.isPlacementStill() && linkSet == context.linked().linkSet();
+        }
+
+        /**
+         * If an owner is silent or refuses, the batch ends, and the next pass begins another one.
+         *
+         * @param then gets the largest sweep number of the owners
+         */
+        private void ask(Runnable failed, LongConsumer then) {
             Set<Key> objections = new HashSet<>();
+            List<KeySum> asked = keys;
             owners.ask(
-                    id -> new CompareTombstones(id, owners.fence(), partition, linkSet, PurgeStep.COMPARE, keys),
+                    id -> new CompareTombstones(id, owners.fence(), partition, linkSet, PurgeStep.COMPARE, asked),
                     (owner, objected) -> {
                         objections.addAll(objected);
                         objected.forEach(key -> repair(new Difference(owners.fence(), owner, key)));
                     },
                     largest -> {
-                        List<KeySum> same = new ArrayList<>(keys);
+                        List<KeySum> same = new ArrayList<>(asked);
                         same.removeIf(key -> objections.contains(key.key()));
-                        if (largest.isEmpty()
-                                || same.isEmpty()
-                                || linkSet != context.linked().linkSet()) {
-                            batches--;
+                        keys = same;
+                        if (largest.isEmpty() || same.isEmpty() || !isStillProven()) {
+                            end(false);
+                            failed.run();
                         } else {
-                            then.accept(same, largest.getAsLong());
+                            isBlocked = false;
+                            then.accept(largest.getAsLong());
                         }
                     });
         }
 
-        private void purge(KeySum key) {
-            take(key, record -> {
-                if (PurgeDecision.of(
-                                record, owners.placement(), context.horizon().limits(), sweep.drained())
-                        == PurgeDecision.PURGE) {
-                    context.telemetry().count(Telemetry.Counter.PURGED);
-                    context.records().drop(key.key(), Storage.Progress.UNWATCHED);
-                }
-            });
+        private void end(boolean isAnyAgreed) {
+            isBlocked = !isAnyAgreed;
+            bytes -= weight;
+            wakePass();
         }
     }
 
@@ -226,19 +342,6 @@ final class Tombstones {
     }
 
     private interface Agreed {
-        void accept(List<KeySum> keys, long largest);
-    }
-
-    private void mark(KeySum key, Mark.OldTombstones mark) {
-        take(key, record -> context.records().write(key.key(), record.withMark(mark), Storage.Progress.UNWATCHED));
-    }
-
-    /** Takes the record if it still has these live versions. */
-    private void take(KeySum key, Consumer<StoredRecord> then) {
-        context.records().takeWhole(key.key(), RecordReader.ifFound(record -> {
-            if (LeafSum.of(key.key(), record.state()).equals(key.sum())) {
-                then.accept(record);
-            }
-        })); // the next pass finds the record again
+        void on(Key key, StoredRecord record, long largest);
     }
 }

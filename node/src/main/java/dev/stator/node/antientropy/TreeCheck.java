@@ -1,6 +1,8 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Change.LeafId;
+import dev.stator.node.port.Clock;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
@@ -8,16 +10,18 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.LeafCount;
 import dev.stator.node.record.LeafTable;
+import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all records of this shard again and again, slowly (PROTOCOL §5, FAILURES 8 and 53):
+ * Reads all records of this shard again and again (PROTOCOL §5, FAILURES 8 and 53):
  *
  * <ol>
  *   <li>It scans one partition after the other, one page at a time, and counts the leaves: {@link LeafCount}.
@@ -27,15 +31,25 @@ import org.jspecify.annotations.Nullable;
  *       becomes unknown, so that its keys are compared with the other owners' one by one, and the pass continues behind
  *       it.
  *   <li>{@link Tombstones} and {@link ClockPruning} see each record, and need no scan of their own.
+ *   <li>The node's budget and {@link PassPace} say when the next page is read. The pass also waits for {@link
+ *       Tombstones}, so that it leaves no garbage to the next pass.
+ *   <li>It notes its place after each {@value #UNNOTED_BYTES_MAX} bytes, and goes on there after a restart. So a shard
+ *       with less data writes nothing. Nor does a node in doubt, which gets no view.
  *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner.
  * </ol>
  *
  * One loop.
  */
 final class TreeCheck {
-    private static final Storage.PageLimit PAGE = new Storage.PageLimit(1024, 1 << 20);
-    private static final long PAUSE_MILLIS = 1_000;
-    private static final int BUSY_FACTOR = 8;
+    private static final int PAGE_ENTRIES_MAX = 1024;
+    private static final long UNNOTED_BYTES_MAX = 32 << 20;
+
+    /** A smaller record costs as much as one of this size. */
+    private static final long RECORD_BYTES_MIN = 1 << 10;
+
+    /** Owners read and write garbage about this often for one step towards its purge. */
+    private static final int GARBAGE_COST = 4;
+
     private static final long PASS_PAUSE_MILLIS = 60_000;
     private static final int FAILURES_MAX = 3;
 
@@ -45,18 +59,24 @@ final class TreeCheck {
         private final int last;
         private int next;
         private @Nullable Key after;
+        private double share; // of the partition, up to where it is read
 
         Stretch(LeafCount count, int first, int last) {
             this.count = count;
             this.next = first;
             this.last = last;
+            this.share = (double) first / LeafId.PER_PARTITION;
         }
     }
 
     private final TreeContext context;
     private final LeafTable leaves;
     private final Timers timers;
-
+    private final Clock clock;
+    private final BackgroundPace budget;
+    private final PassPace pace;
+    private final int shard;
+    private final int shards;
     private final Consumer<Key> healing;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
@@ -64,33 +84,41 @@ final class TreeCheck {
     private List<Integer> partitions = List.of();
     private boolean isStarted;
     private @Nullable Stretch stretch;
-    private int at; // the pass's place among the partitions
-    private int from; // the pass's first leaf in that partition
+    private LeafId place = PassPlace.START.next(); // the pass goes on at the first own leaf from here on
+    private Clock.Ticks begun;
+    private volatile long lastMillis; // written on the loop alone
+    private long unnotedBytes;
+    private boolean isNoted; // the note names a place in this pass
     private long rest; // pauses until the next pass
     private boolean isAfterUnknown;
     private int failures;
     private long leavesChanged;
+    private volatile double share; // written on the loop alone
 
     TreeCheck(
             TreeContext context,
-            LeafTable leaves,
-            Timers timers,
+            AntiEntropy.Settings settings,
             Consumer<Key> healing,
             Tombstones tombstones,
-            ClockPruning clockPruning,
-            long tombstoneMillis) {
+            ClockPruning clockPruning) {
         this.context = context;
+        this.leaves = context.leaves();
+        this.timers = context.ports().timers();
+        this.clock = context.ports().clock();
+        this.budget = context.ports().pace();
+        this.pace = new PassPace(settings.shards());
+        this.shard = settings.shard();
+        this.shards = settings.shards();
+        this.healing = healing;
         this.tombstones = tombstones;
         this.clockPruning = clockPruning;
-        this.pausesBetweenPasses = Math.max(1, Math.min(PASS_PAUSE_MILLIS, tombstoneMillis / 2) / PAUSE_MILLIS);
-        this.leaves = leaves;
-        this.timers = timers;
-
-        this.healing = healing;
+        this.pausesBetweenPasses =
+                Math.max(1, Math.min(PASS_PAUSE_MILLIS, settings.tombstoneMillis() / 2) / PassPace.PAUSE_MILLIS);
+        this.begun = clock.monotonic();
     }
 
     /** Takes a changed view. The first one starts the passes. They skip partitions that this node does not own. */
-    void viewChanged(ClusterView view, int shard, int shards) {
+    void viewChanged(ClusterView view) {
         List<Integer> own = new ArrayList<>();
         for (int partition = shard; partition < view.ring().partitions(); partition += shards) {
             if (view.ring().placement(partition).writers().contains(view.self())) {
@@ -100,7 +128,7 @@ final class TreeCheck {
         partitions = own;
         if (!isStarted) {
             isStarted = true;
-            pause(PAUSE_MILLIS);
+            timers.after(PassPace.PAUSE_MILLIS, () -> PassPlace.read(context.storage(), shard, this::start));
         }
     }
 
@@ -109,8 +137,23 @@ final class TreeCheck {
         return leavesChanged;
     }
 
-    private void pause(long millis) {
-        timers.after(context.ports().pace().isBusy() ? BUSY_FACTOR * millis : millis, this::resume);
+    /** Any thread. */
+    PassProgress progress() {
+        Tombstones.Waiting waiting = tombstones.waiting();
+        return new PassProgress(share, lastMillis, waiting.forOwners(), waiting.forSweep());
+    }
+
+    private void start(PassPlace noted) {
+        place = noted.next();
+        isNoted = !place.equals(PassPlace.START.next());
+        begun = clock.monotonic().plusMillis(-noted.millis());
+        lastMillis = noted.lastMillis();
+        showProgress();
+        resume();
+    }
+
+    private void pause() {
+        timers.after(PassPace.idleMillis(budget.isBusy()), this::resume);
     }
 
     private void resume() {
@@ -121,32 +164,53 @@ final class TreeCheck {
         }
         Optional<LeafId> unknown = isAfterUnknown ? Optional.empty() : leaves.anyUnknown();
         isAfterUnknown = unknown.isPresent();
+        int done = partitionsDone();
         if (unknown.isPresent()) {
             begin(unknown.get().partition(), unknown.get().leaf(), unknown.get().leaf());
-        } else if (at < partitions.size()) {
-            begin(partitions.get(at), from, LeafId.PER_PARTITION - 1);
+        } else if (rest > 0) {
+            rest--;
+            begun = clock.monotonic();
+            pause();
+        } else if (done < partitions.size()) {
+            int partition = partitions.get(done);
+            place = partition == place.partition() ? place : new LeafId(partition, 0);
+            begin(partition, place.leaf(), LeafId.PER_PARTITION - 1);
         } else {
-            if (rest == 0) {
-                tombstones.endPass();
-            }
-            rest = rest > 0 ? rest - 1 : pausesBetweenPasses;
-            at = rest > 0 ? at : 0;
-            pause(PAUSE_MILLIS);
+            endPass();
         }
+    }
+
+    private int partitionsDone() {
+        int index = Collections.binarySearch(partitions, place.partition());
+        return index >= 0 ? index : -index - 1;
+    }
+
+    /** The next pass waits for the batches of this one, since it would begin them again. */
+    private void endPass() {
+        lastMillis = begun.millisUntil(clock.monotonic());
+        share = 1;
+        place = PassPlace.START.next();
+        if (isNoted) {
+            new PassPlace(place, 0, lastMillis).write(context.storage(), shard);
+        }
+        isNoted = false;
+        unnotedBytes = 0;
+        pace.restart();
+        rest = pausesBetweenPasses;
+        tombstones.endPass(this::pause);
     }
 
     private void begin(int partition, int first, int last) {
         leaves.count(partition, first, context.records(), count -> {
             if (count.isPresent()) {
-                Stretch begun = new Stretch(count.get(), first, last);
-                stretch = begun;
-                scan(begun);
+                stretch = new Stretch(count.get(), first, last);
+                resume();
             } else {
                 if (hasFailedTooOften()) {
                     leaves.giveUp(partition);
                     leavesChanged++;
                 }
-                pause(PAUSE_MILLIS);
+                pause();
             }
         });
     }
@@ -164,45 +228,113 @@ final class TreeCheck {
                 new LeafId(partition, now.next).span(context.partitions()).first(),
                 new LeafId(partition, now.last).span(context.partitions()).last());
         now.count.beginPage();
-        context.storage().scan(Table.RECORDS, span, now.after, PAGE, scan -> {
+        context.storage().scan(Table.RECORDS, span, now.after, budget.page(PAGE_ENTRIES_MAX), scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 failures = 0;
-                count(now, page);
-            } else if (hasFailedTooOften()) {
-                giveUp(now);
+                take(now, page);
+            } else {
+                tombstones.beginBatches();
+                if (hasFailedTooOften()) {
+                    giveUp(now);
+                }
+                pause();
             }
-            pause(PAUSE_MILLIS);
         });
+    }
+
+    private void take(Stretch now, Storage.Scan.Page page) {
+        long bytes = 0;
+        long garbageBytes = 0;
+        for (Storage.Entry entry : page.entries()) {
+            long size = entry.record() instanceof Storage.Lookup.Found found
+                    ? Math.max(RECORD_BYTES_MIN, found.record().state().valueSize())
+                    : RECORD_BYTES_MIN;
+            bytes += size;
+            garbageBytes += check(entry) ? size : 0;
+            now.after = entry.key();
+        }
+        double before = now.share;
+        count(now, page);
+        notePlace(bytes);
+        pace.read(
+                bytes,
+                tombstones.isBlocked() ? 0 : garbageBytes,
+                (now.share - before) / Math.max(1, partitions.size()));
+        long pauseMillis = pace.pauseMillis(page.isLast(), budget.isBusy());
+        if (pauseMillis > 0 || page.isLast()) {
+            tombstones.beginBatches();
+        }
+        budget.next(
+                page.entries().size(),
+                bytes + GARBAGE_COST * garbageBytes,
+                () -> timers.after(pauseMillis, () -> tombstones.whenRoom(this::resume)));
+    }
+
+    /** Returns whether the record is garbage that is due for a step towards its purge. */
+    private boolean check(Storage.Entry entry) {
+        if (entry.record() instanceof Storage.Lookup.Found found) {
+            StoredRecord record = found.record();
+            clockPruning.check(entry.key(), record);
+            if (!record.state().isIntact()) {
+                heal(entry.key());
+            }
+            return tombstones.check(entry.key(), record);
+        }
+        if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
+            heal(entry.key());
+        }
+        return false;
+    }
+
+    private void heal(Key key) {
+        context.telemetry().count(Telemetry.Counter.CORRUPT);
+        healing.accept(key);
     }
 
     private void count(Stretch now, Storage.Scan.Page page) {
         now.count.add(page);
-        int reached = now.next;
-        for (Storage.Entry entry : page.entries()) {
-            reached = LeafId.of(entry.key(), context.partitions()).leaf();
-            now.after = entry.key();
-            if (entry.record() instanceof Storage.Lookup.Found found) {
-                tombstones.check(entry.key(), found.record());
-                clockPruning.check(entry.key(), found.record());
-                if (!found.record().state().isIntact()) {
-                    context.telemetry().count(Telemetry.Counter.CORRUPT);
-                    healing.accept(entry.key());
-                }
-            } else {
-                if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
-                    context.telemetry().count(Telemetry.Counter.CORRUPT);
-                    healing.accept(entry.key());
-                }
-            }
-        }
-        tombstones.endPage(now.count.partition());
-        int end = page.isLast() ? now.last + 1 : reached;
-        for (; now.next < end; now.next++) {
+        Key reached = page.isLast() ? null : now.after;
+        int end = reached == null
+                ? now.last + 1
+                : LeafId.of(reached, context.partitions()).leaf();
+        now.share = reached == null
+                ? (double) end / LeafId.PER_PARTITION
+                : Span.of(now.count.partition(), context.partitions()).shareUpTo(reached);
+        while (now.next < end) {
             settle(now);
+            advance(now);
         }
         if (page.isLast()) {
             end(now);
         }
+    }
+
+    /** A count of one unknown leaf moves the pass only if it happens to be at its place. */
+    private void advance(Stretch now) {
+        int partition = now.count.partition();
+        boolean isAtPlace = rest == 0 && place.equals(new LeafId(partition, now.next));
+        now.next++;
+        if (isAtPlace) {
+            place = now.next < LeafId.PER_PARTITION ? new LeafId(partition, now.next) : new LeafId(partition + 1, 0);
+        }
+    }
+
+    private void notePlace(long bytes) {
+        if (rest > 0) {
+            return;
+        }
+        showProgress();
+        unnotedBytes += bytes;
+        if (unnotedBytes >= UNNOTED_BYTES_MAX) {
+            unnotedBytes = 0;
+            isNoted = true;
+            new PassPlace(place, begun.millisUntil(clock.monotonic()), lastMillis).write(context.storage(), shard);
+        }
+    }
+
+    private void showProgress() {
+        double done = partitionsDone() + (double) place.leaf() / LeafId.PER_PARTITION;
+        share = Math.min(1, done / Math.max(1, partitions.size()));
     }
 
     private void settle(Stretch now) {
@@ -225,19 +357,12 @@ final class TreeCheck {
         context.telemetry().warn("the records of a leaf cannot be listed; " + leaf);
         leaves.giveUp(leaf);
         leavesChanged++;
-        now.next++;
+        advance(now);
         end(now);
     }
 
     private void end(Stretch now) {
         leaves.end(now.count);
         stretch = null;
-        boolean isOfThePass = now.last == LeafId.PER_PARTITION - 1
-                && at < partitions.size()
-                && partitions.get(at) == now.count.partition();
-        if (isOfThePass) {
-            from = now.next <= now.last ? now.next : 0;
-            at += from == 0 ? 1 : 0;
-        }
     }
 }

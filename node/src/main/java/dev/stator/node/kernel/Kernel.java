@@ -1,5 +1,6 @@
 package dev.stator.node.kernel;
 
+import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.listing.Stretch;
 import dev.stator.node.membership.SweepKeeper;
@@ -375,17 +376,11 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
         return sweep;
     }
 
-    /**
-     * How many keys hold old tombstones that wait for their owners' agreement, and how many wait for members. Any
-     * thread.
-     */
-    public long[] tombstonesWaiting() {
-        long[] waiting = new long[2];
-        for (Seat seat : seats) {
-            waiting[0] += seat.shard().tombstonesWaitingForOwners();
-            waiting[1] += seat.shard().tombstonesWaitingForSweep();
-        }
-        return waiting;
+    /** How far the background pass is, of all shards together. Any thread. */
+    public PassProgress passProgress() {
+        return seats.stream()
+                .map(seat -> seat.shard().passProgress())
+                .reduce(new PassProgress(1, 0, 0, 0), PassProgress::with);
     }
 
     public List<HintedFor> hints() {

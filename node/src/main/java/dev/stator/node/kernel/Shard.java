@@ -2,6 +2,7 @@ package dev.stator.node.kernel;
 
 import dev.stator.node.antientropy.AntiEntropy;
 import dev.stator.node.antientropy.LinkedOwners;
+import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.coordinator.Coordinator;
 import dev.stator.node.coordinator.CoordinatorSettings;
 import dev.stator.node.coordinator.PeerPaces;
@@ -46,6 +47,7 @@ import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -184,8 +186,8 @@ public final class Shard {
         }
 
         @Override
-        public void agree(List<TreeRequest.KeySum> keys, Runnable ended) {
-            links.agree(keys, ended);
+        public void agree(List<TreeRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
+            links.agree(keys, asked, ended);
         }
     }
 
@@ -277,12 +279,8 @@ public final class Shard {
         links.sweepChanged(sweep);
     }
 
-    long tombstonesWaitingForOwners() {
-        return antiEntropy.tombstonesWaitingForOwners();
-    }
-
-    long tombstonesWaitingForSweep() {
-        return antiEntropy.tombstonesWaitingForSweep();
+    PassProgress passProgress() {
+        return antiEntropy.passProgress();
     }
 
     public void viewChanged(ClusterView next) {

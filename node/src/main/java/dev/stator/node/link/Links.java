@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -181,10 +182,10 @@ public final class Links {
     }
 
     /** Runs a {@link PurgeRound} for old tombstones of one partition. */
-    public void agree(List<TreeRequest.KeySum> keys, Runnable ended) {
+    public void agree(List<TreeRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
         List<Destination> stores = new ArrayList<>(context.links.values());
         stores.add(own);
-        new PurgeRound(context.ports.timers(), stores, linkSet, ended).start(keys);
+        new PurgeRound(context.ports.timers(), stores, linkSet, ended).start(keys, asked);
     }
 
     /** Serves a request whose keys or partition belong to this shard. */

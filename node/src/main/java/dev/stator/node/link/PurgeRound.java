@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Proves that every owner in every linked store has held some old tombstones (PROTOCOL rule 28):
@@ -33,18 +34,23 @@ final class PurgeRound {
     private final Timers timers;
     private final List<Destination> stores;
     private final long linkSet;
-    private final Runnable ended;
+    private final IntConsumer ended;
 
-    /** @param stores all linked ones, and this one */
-    PurgeRound(Timers timers, List<Destination> stores, long linkSet, Runnable ended) {
+    /**
+     * @param stores all linked ones, and this one
+     * @param ended gets the number of keys that all owners have noted
+     */
+    PurgeRound(Timers timers, List<Destination> stores, long linkSet, IntConsumer ended) {
         this.timers = timers;
         this.stores = stores;
         this.linkSet = linkSet;
         this.ended = ended;
     }
 
-    void start(List<KeySum> keys) {
+    /** @param asked runs once the first question is over */
+    void start(List<KeySum> keys, Runnable asked) {
         askAll(PurgeStep.HOLD, keys, held -> {
+            asked.run();
             if (held.size() == keys.size()) {
                 tell(held);
             } else {
@@ -54,13 +60,18 @@ final class PurgeRound {
     }
 
     private void tell(List<KeySum> held) {
-        timers.after(Message.AGE_MILLIS_MAX, () -> askAll(PurgeStep.NOTE, held, noted -> ended.run()));
+        if (held.isEmpty()) {
+            ended.accept(0);
+        } else {
+            timers.after(
+                    Message.AGE_MILLIS_MAX, () -> askAll(PurgeStep.NOTE, held, noted -> ended.accept(noted.size())));
+        }
     }
 
-    /** {@code then} gets the keys without any objection. The round ends instead if it cannot ask. */
+    /** {@code then} gets the keys without any objection, and none if a store cannot be asked. */
     private void askAll(PurgeStep step, List<KeySum> keys, Consumer<List<KeySum>> then) {
-        if (keys.isEmpty() || !stores.stream().allMatch(Destination::isUp)) {
-            ended.run();
+        if (!stores.stream().allMatch(Destination::isUp)) {
+            then.accept(List.of());
             return;
         }
         Set<Key> objected = new HashSet<>();

@@ -2,6 +2,7 @@ package dev.stator.node.kernel;
 
 import dev.stator.node.AdaptiveBudget;
 import dev.stator.node.SharedBudget;
+import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
@@ -413,6 +414,10 @@ public final class Story {
         /** Has this joining owner copied the whole partition? */
         boolean isFilled() {
             return shard.transfers().filled().containsKey(0);
+        }
+
+        PassProgress passProgress() {
+            return shard.passProgress();
         }
 
         boolean isSealed() {

@@ -31,8 +31,8 @@ final class PurgeMutants {
                     .foundBy(3791)
                     .in(
                             "antientropy/Tombstones",
-                            "if (LeafSum.of(key.key(), record.state()).equals(key.sum())) {",
-                            "if (!record.state().isAbsent()) {")
+                            "if (LeafSum.of(key.key(), record.state()).equals(key.sum()) &&",
+                            "if (!record.state().isAbsent() &&")
                     .in(
                             "antientropy/Tombstones",
                             "                        == PurgeDecision.PURGE) {",
