@@ -5,4 +5,11 @@ final class JobFailure extends RuntimeException {
     JobFailure(String message) {
         super(message);
     }
+
+    /** The message says all, so the name of this class is left out. */
+    @Override
+    @SuppressWarnings("OverrideThrowableToString")
+    public String toString() {
+        return String.valueOf(getMessage());
+    }
 }

@@ -89,7 +89,7 @@ public final class LargeData implements Callable<Integer> {
             try {
                 job.run(run);
             } catch (JobFailure | IOException | UncheckedIOException e) {
-                Progress.say("%s FAILED: %s", job.word(), e instanceof JobFailure ? e.getMessage() : e);
+                Progress.say("%s FAILED: %s", job.word(), e);
                 exit = 1;
                 if (!run.has(LoadJob.LOADED)) {
                     break;

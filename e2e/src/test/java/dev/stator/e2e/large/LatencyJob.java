@@ -14,16 +14,17 @@ import java.util.Optional;
  * <p>A move and a fill need not finish, so no phase can follow them. The fill therefore has a second copy of the store,
  * with its own warm-up and its own phase without work.
  */
-final class LatencyJob {
+final class LatencyJob implements AutoCloseable {
     private static final long POLL_MILLIS = 500;
     private static final long REPAIRED_KEYS_MAX = 50_000;
-
-    /** The users' connections open in this time, before a phase. */
-    private static final long LEAD_MILLIS = 2_000;
 
     private final Run run;
     private final Workspace workspace;
     private final Store store;
+
+    /** The users of all phases share it, so no phase pays for new connections. */
+    private final StatorClient client;
+
     private long perSecond;
     private double idleP99Millis;
 
@@ -31,12 +32,13 @@ final class LatencyJob {
         this.run = run;
         this.workspace = workspace;
         this.store = workspace.loaded();
+        this.client = store.client();
     }
 
     static void run(Run run) throws IOException, InterruptedException {
         long perSecond;
-        try (Workspace workspace = Workspace.open(run, "latency")) {
-            LatencyJob job = new LatencyJob(run, workspace);
+        try (Workspace workspace = Workspace.open(run, "latency");
+                LatencyJob job = new LatencyJob(run, workspace)) {
             job.warmUp();
             perSecond = Math.max(1, job.highestThroughput() / 3);
             job.withoutWork(perSecond);
@@ -44,8 +46,8 @@ final class LatencyJob {
             job.duringRepair();
             job.duringMove();
         }
-        try (Workspace workspace = Workspace.open(run, "latency-fill")) {
-            LatencyJob job = new LatencyJob(run, workspace);
+        try (Workspace workspace = Workspace.open(run, "latency-fill");
+                LatencyJob job = new LatencyJob(run, workspace)) {
             Store other = workspace.empty(Link.OTHER_STORE);
             other.up();
             job.warmUp();
@@ -54,15 +56,20 @@ final class LatencyJob {
         }
     }
 
+    @Override
+    public void close() {
+        client.close();
+    }
+
     private void warmUp() throws IOException, InterruptedException {
-        try (Users users = Users.atFullSpeed(store, run.data())) {
+        try (Users users = Users.atFullSpeed(client, run.data())) {
             Thread.sleep(run.phase().toMillis());
             Progress.say("warmed up with %,d requests", users.takeWindow().requests());
         }
     }
 
     private long highestThroughput() throws IOException, InterruptedException {
-        try (Users users = Users.atFullSpeed(store, run.data())) {
+        try (Users users = Users.atFullSpeed(client, run.data())) {
             Meter meter = begin(users, store);
             Thread.sleep(run.phase().toMillis() / 2);
             Users.Window window = users.takeWindow();
@@ -86,9 +93,9 @@ final class LatencyJob {
 
     /** The list begins again when it ends. */
     private void duringList() throws IOException, InterruptedException {
-        try (StatorClient client = store.client();
+        try (StatorClient lister = store.client();
                 Users users = users()) {
-            Listing listing = new Listing(client, "");
+            Listing listing = new Listing(lister, "");
             Meter meter = begin(users, store);
             while (meter.seconds() < run.phase().toSeconds()) {
                 listing.fetchPage();
@@ -102,10 +109,11 @@ final class LatencyJob {
         String pid = Long.toString(store.nodes().get(2).pid());
         long missed = Math.max(
                 DataSet.MISSED_KEYS, Math.min(REPAIRED_KEYS_MAX, run.data().keys() / 10));
+        long differences = differences();
         signal("STOP", pid);
         NodeReturnsJob.writeWithoutLastNode(run, store, 0, missed);
         signal("CONT", pid);
-        try (Users users = Users.atRate(store, run.data(), perSecond)) {
+        try (Users users = Users.atRate(client, run.data(), perSecond)) {
             run.waiting()
                     .until(
                             "the node's return",
@@ -115,6 +123,14 @@ final class LatencyJob {
                                     "it is away"));
             during("latency-repair", users, store::difference, store);
         }
+        Progress.say(
+                "comparisons have found %,d differences; %,d keys were missed", differences() - differences, missed);
+    }
+
+    private long differences() throws IOException {
+        return (long) store.nodes().stream()
+                .mapToDouble(node -> node.metrics().sum("stator_tree_difference_total"))
+                .sum();
     }
 
     private void duringMove() throws IOException, InterruptedException {
@@ -152,9 +168,7 @@ final class LatencyJob {
     /** Starts users on the settled store. */
     private Users users() throws IOException, InterruptedException {
         store.settle();
-        Users users = Users.atRate(store, run.data(), perSecond);
-        Thread.sleep(LEAD_MILLIS);
-        return users;
+        return Users.atRate(client, run.data(), perSecond);
     }
 
     private void signal(String name, String pid) throws IOException, InterruptedException {

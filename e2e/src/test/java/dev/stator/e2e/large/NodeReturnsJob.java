@@ -23,7 +23,8 @@ final class NodeReturnsJob {
 
             Cost cost;
             Map<String, Object> details = new LinkedHashMap<>();
-            try (Users users = Users.trickle(store, run.data())) {
+            try (StatorClient client = store.client();
+                    Users users = Users.trickle(client, run.data())) {
                 Meter meter = new Meter(store);
                 store.command("start", away).await();
                 details.put("startSeconds", Report.rounded(meter.seconds()));

@@ -27,7 +27,8 @@ final class RegionReturnsJob {
                 new Loader(client, run.data()).put(run.data().keys(), DataSet.MISSED_KEYS);
             }
 
-            try (Users users = Users.trickle(link.eu(), run.data())) {
+            try (StatorClient client = link.eu().client();
+                    Users users = Users.trickle(client, run.data())) {
                 Map<String, Object> details = new LinkedHashMap<>();
                 Meter meter = new Meter(link.eu(), link.us());
                 link.us().up();

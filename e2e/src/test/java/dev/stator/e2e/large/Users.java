@@ -5,7 +5,6 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
-import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -35,8 +34,8 @@ final class Users implements AutoCloseable {
     private final AtomicLong failed = new AtomicLong();
     private final Thread thread = new Thread(this::send, "users");
 
-    private Users(Store store, DataSet data, double readShare, long intervalNanos) throws IOException {
-        this.client = store.client();
+    private Users(StatorClient client, DataSet data, double readShare, long intervalNanos) {
+        this.client = client;
         this.data = data;
         this.readShare = readShare;
         this.intervalNanos = intervalNanos;
@@ -44,18 +43,18 @@ final class Users implements AutoCloseable {
     }
 
     /** Puts 20 keys a second. */
-    static Users trickle(Store store, DataSet data) throws IOException {
-        return new Users(store, data, 0, 1_000_000_000L / TRICKLE_PER_SECOND).started();
+    static Users trickle(StatorClient client, DataSet data) {
+        return new Users(client, data, 0, 1_000_000_000L / TRICKLE_PER_SECOND).started();
     }
 
     /** Reads and puts in equal parts. */
-    static Users atRate(Store store, DataSet data, long perSecond) throws IOException {
-        return new Users(store, data, 0.5, 1_000_000_000L / perSecond).started();
+    static Users atRate(StatorClient client, DataSet data, long perSecond) {
+        return new Users(client, data, 0.5, 1_000_000_000L / perSecond).started();
     }
 
     /** Reads and puts in equal parts, as fast as the store answers. */
-    static Users atFullSpeed(Store store, DataSet data) throws IOException {
-        return new Users(store, data, 0.5, 0).started();
+    static Users atFullSpeed(StatorClient client, DataSet data) {
+        return new Users(client, data, 0.5, 0).started();
     }
 
     /** Returns the requests since the last call. */
@@ -72,7 +71,6 @@ final class Users implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        client.close();
     }
 
     private Users started() {

@@ -38,7 +38,11 @@ final class Workspace implements AutoCloseable {
 
     static Workspace open(Run run, String job) throws IOException {
         Workspace workspace = new Workspace(run, job);
-        Runtime.getRuntime().addShutdownHook(new Thread(workspace::close, "stop"));
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(workspace::closeOnSignal, "stop"));
+        } catch (IllegalStateException e) { // a signal is ending the JVM already
+            workspace.close();
+        }
         return workspace;
     }
 
@@ -113,6 +117,13 @@ final class Workspace implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private synchronized void closeOnSignal() {
+        if (!isClosed) {
+            Progress.say("a signal ends the job %s and its stores", job);
+            close();
         }
     }
 
