@@ -221,11 +221,11 @@ final class NodeMetrics extends Collector {
         waiting.addMetric(List.of("owners"), (double) pass.forOwners());
         waiting.addMetric(List.of("sweep"), (double) pass.forSweep());
         all.add(waiting);
-        all.add(gauge(
+        all.add(new GaugeMetricFamily(
                 "stator_pass_seconds",
                 "How long the last background pass over all records took; 0 until one has ended.",
                 pass.lastMillis() / 1e3));
-        all.add(gauge(
+        all.add(new GaugeMetricFamily(
                 "stator_pass_progress_ratio",
                 "How far the present background pass is, in the slowest shard.",
                 pass.share()));
@@ -322,8 +322,8 @@ final class NodeMetrics extends Collector {
         return tasks;
     }
 
-    private static GaugeMetricFamily gauge(String name, String help, double value) {
-        return new GaugeMetricFamily(name, help, value);
+    private static GaugeMetricFamily gauge(String name, String help, long value) {
+        return new GaugeMetricFamily(name, help, (double) value);
     }
 
     private static CounterMetricFamily counter(String name, String help, double value) {
