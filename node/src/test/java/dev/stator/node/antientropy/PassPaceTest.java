@@ -29,7 +29,7 @@ class PassPaceTest {
 
     @Test
     void fewTombstonesDoNotHurryThePass() {
-        assertThat(pauses(1024 * MIB, 1024, 1, false)).isGreaterThan(Duration.ofSeconds(900));
+        assertThat(pauses(1024 * MIB, 1024, 1, false)).isGreaterThan(Duration.ofMinutes(15));
     }
 
     @Test
