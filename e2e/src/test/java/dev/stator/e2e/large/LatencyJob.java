@@ -18,6 +18,9 @@ final class LatencyJob implements AutoCloseable {
     private static final long POLL_MILLIS = 500;
     private static final long REPAIRED_KEYS_MAX = 50_000;
 
+    /** Copies for a paused node wait in a queue until a dial has failed, and would leave nothing to repair. */
+    private static final long DIAL_MILLIS = 8_000;
+
     private final Run run;
     private final Workspace workspace;
     private final Store store;
@@ -112,6 +115,7 @@ final class LatencyJob implements AutoCloseable {
         long differences = differences();
         signal("STOP", pid);
         NodeReturnsJob.writeWithoutLastNode(run, store, 0, missed);
+        Thread.sleep(DIAL_MILLIS);
         signal("CONT", pid);
         try (Users users = Users.atRate(client, run.data(), perSecond)) {
             run.waiting()
