@@ -155,7 +155,7 @@ final class Node {
                         engine.bootCounter(firstLoop),
                         new DiskHistory(engine.groupsAtStart(), engine::syncedGroups, engine.lost())),
                 new ClusterEventLogger(internode, onFatal));
-        new NodeMetrics(engine, shards, kernel, tls, loops, disk, internode.counts()).register(registry);
+        new NodeMetrics(engine, background, shards, kernel, tls, loops, disk, internode.counts()).register(registry);
 
         links = new LinksWatcher(config, transport, tls, kernel.links()).register(registry);
         links.check();
@@ -196,6 +196,8 @@ final class Node {
         checkEvery(FILES_CHECK_SECONDS, "files", () -> checkFiles(onFatal));
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
         kernel.start(directory.ring());
+        engine.disk(disk.last().share());
+        engine.buildIndexes(background);
         log.info(
                 "node started name={} store={} storeId={} shards={} tls={} https={} internode={} admin={}",
                 config.name(),

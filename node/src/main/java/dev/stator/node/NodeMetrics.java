@@ -7,6 +7,7 @@ import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.DiskState;
+import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.rocks.RocksEngine;
 import dev.stator.node.rocks.RocksStatistics;
 import dev.stator.node.tls.TlsContexts;
@@ -54,6 +55,7 @@ final class NodeMetrics extends Collector {
             "rocksdb.estimate-pending-compaction-bytes");
 
     private final RocksEngine engine;
+    private final BackgroundBudget background;
     private final List<Shard> shards;
     private final Kernel kernel;
     private final TlsContexts tls;
@@ -64,6 +66,7 @@ final class NodeMetrics extends Collector {
 
     NodeMetrics(
             RocksEngine engine,
+            BackgroundBudget background,
             List<Shard> shards,
             Kernel kernel,
             TlsContexts tls,
@@ -72,6 +75,7 @@ final class NodeMetrics extends Collector {
             WireCounts wire) {
         this.wire = wire;
         this.engine = engine;
+        this.background = background;
         this.shards = List.copyOf(shards);
         this.kernel = kernel;
         this.tls = tls;
@@ -88,6 +92,7 @@ final class NodeMetrics extends Collector {
                 "stator_tree_pairs_due",
                 "Comparisons with other owners that are due since the last change of placement or reachability.",
                 kernel.treePairsDue()));
+        background(all);
         hints(all);
         transfers(all);
         tombstones(all);
@@ -106,6 +111,18 @@ final class NodeMetrics extends Collector {
         internode(all);
         all.add(gauge("stator_loop_queue_tasks", "Tasks that wait on the loops of the shards.", queuedTasks()));
         return all;
+    }
+
+    private void background(List<MetricFamilySamples> all) {
+        long rate = background.bytesPerSecond();
+        all.add(new GaugeMetricFamily(
+                "stator_background_budget_bytes_per_second",
+                "The rate that repairs, moves, links, lists and the background pass share; infinite without users.",
+                rate == BackgroundBudget.UNLIMITED ? Double.POSITIVE_INFINITY : (double) rate));
+        all.add(new GaugeMetricFamily(
+                "stator_index_built_ratio",
+                "The share of the ring whose records are indexed, 0 to 1; below 1 for a while after an upgrade.",
+                engine.indexedShare()));
     }
 
     private void ring(List<MetricFamilySamples> all) {

@@ -1,5 +1,6 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.compare.Comparison;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.TreeRequest;
@@ -78,6 +79,7 @@ public final class AntiEntropy {
 
     private long writes; // when the last pause began
     private OptionalLong sweepNumber = OptionalLong.empty();
+
     private volatile int pairsDue; // written on the loop alone
 
     /** @param ownReplica the replica of this shard */
@@ -207,14 +209,17 @@ public final class AntiEntropy {
         });
     }
 
-    private void ended(Exchange exchange, Exchange.Outcome outcome) {
-        if (outcome == Exchange.Outcome.EQUAL) {
+    private void ended(Exchange exchange, Comparison.Outcome outcome) {
+        if (outcome == Comparison.Outcome.DONE) {
             context.telemetry().count(Telemetry.Counter.TREE_EXCHANGE);
             rounds.finished(exchange.pair(), exchange.begun());
-        } else if (outcome == Exchange.Outcome.SUSPECT && suspicions.size() < SUSPICIONS_MAX) {
-            suspicions.add(new Suspicion(exchange, clock.monotonic().plusMillis(SUSPICION_MILLIS)));
-        } else if (outcome == Exchange.Outcome.FAILED) {
+        } else if (outcome == Comparison.Outcome.FAILED) {
             rounds.failed(exchange.pair());
+        } else if (suspicions.size() < SUSPICIONS_MAX) {
+            if (outcome == Comparison.Outcome.UNFINISHED) {
+                rounds.differs(exchange.pair(), exchange.begun());
+            }
+            suspicions.add(new Suspicion(exchange, clock.monotonic().plusMillis(SUSPICION_MILLIS)));
         } else {
             rounds.unfinished(exchange.pair());
         }

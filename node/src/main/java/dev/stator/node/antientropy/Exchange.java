@@ -1,9 +1,14 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.compare.Comparison;
+import dev.stator.node.compare.Sides;
+import dev.stator.node.compare.Sums;
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TreeRequest;
-import dev.stator.node.port.Change.LeafId;
+import dev.stator.node.port.BackgroundPace;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.LeafSum;
@@ -14,52 +19,36 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one partition with one other owner (PROTOCOL §5):
+ * The {@link Comparison} of one partition with one other owner (PROTOCOL §5):
  *
  * <ol>
- *   <li>The sums of all leaves are compared. The other owner refuses if it has another placement. Usually the sums are
- *       equal, and the exchange ends.
- *   <li>Leaves that differ are compared once more a little later, since a write may be on its way.
- *   <li>Leaves that still differ are read part by part: the keys go over with their sums, the differing keys come back,
- *       and each of them is repaired.
- *   <li>After {@value #REPAIRS_MAX} repairs, other partitions have their turn. The next exchange finds the rest.
+ *   <li>The other owner refuses each question if it has another placement.
+ *   <li>An arc that differs is read page by page: the keys go over with their sums, the differing keys come back, and
+ *       each of them is repaired. The background budget pays for pages and repairs.
+ *   <li>A key that cannot be repaired fails the exchange at its end, and a silent owner at once.
  * </ol>
  *
  * Sums and lists show applied records (PROTOCOL rule 4), perhaps of different moments. So a key may seem to differ, and
  * turn out to be equal when it is repaired.
  */
-final class Exchange {
-    enum Outcome {
-        EQUAL,
-        /** The exchange must be resumed a little later. */
-        SUSPECT,
-        /** More keys differ than one exchange repairs. */
-        UNFINISHED,
-        FAILED
-    }
-
-    private static final int REPAIRS_MAX = 2_000;
+final class Exchange implements Sides {
+    private static final int ARCS_AT_ONCE = 4;
+    private static final int REPAIRS_PER_ARC = 4;
+    private static final int PAGE_KEYS_MAX = 512;
+    /** A repair reads and writes at both owners, and costs the budget as much as so many records. */
+    private static final int RECORDS_PER_REPAIR = 2;
 
     private final TreeContext context;
     private final Rounds.Pair pair;
     private final long begun;
     private final Fence fence;
-    private @Nullable SortedSet<Integer> suspects;
-
-    private Consumer<Outcome> then = outcome -> {};
-
-    private Optional<Key> after = Optional.empty();
-    private boolean isLeafDone;
-    private final Deque<Key> toRepair = new ArrayDeque<>();
-    private int repairing;
-    private int repaired;
+    private final Arc partition;
+    private final Comparison comparison;
     private boolean hasFailed;
-    private boolean isAlone;
+    private boolean isPeerOlder;
 
     /** @param begun the number of changes of {@link Rounds} */
     Exchange(TreeContext context, ClusterView view, Rounds.Pair pair, long begun) {
@@ -67,6 +56,8 @@ final class Exchange {
         this.pair = pair;
         this.begun = begun;
         this.fence = TreeContext.fence(view, pair.partition());
+        this.partition = Arc.of(pair.partition(), context.partitions());
+        this.comparison = new Comparison(context.ports(), this);
     }
 
     Rounds.Pair pair() {
@@ -77,110 +68,133 @@ final class Exchange {
         return begun;
     }
 
-    /** Begins, or resumes after {@link Outcome#SUSPECT}. {@code whenOver} runs later. */
-    void resume(Consumer<Outcome> whenOver) {
+    /** Takes the next look. {@code then} runs later. */
+    void resume(Consumer<Comparison.Outcome> then) {
+        comparison.look(outcome ->
+                then.accept(outcome == Comparison.Outcome.DONE && hasFailed ? Comparison.Outcome.FAILED : outcome));
+    }
 
-        then = whenOver;
+    @Override
+    public boolean isOneWay() {
+        return false;
+    }
+
+    @Override
+    public int arcsAtOnce() {
+        return context.ports().pace().isBusy() ? 1 : ARCS_AT_ONCE;
+    }
+
+    @Override
+    public void leaves(Consumer<Optional<Sums>> then) {
         context.leaves().read(pair.partition(), read -> {
-            if (read instanceof Storage.Leaves.Found found) {
-                compare(found.sums());
+            if (read instanceof Storage.Leaves.Found own) {
+                LeafSum root = TreeComparison.root(own.sums());
+                context.ask(
+                        pair.peer(),
+                        id -> new TreeRequest.CompareLeaves(id, fence, pair.partition(), root),
+                        answer -> then.accept(answer.flatMap(reply -> sums(partition, own, reply))));
             } else {
-                then.accept(Outcome.FAILED);
+                then.accept(Optional.empty());
             }
         });
     }
 
-    private void compare(Map<Integer, LeafSum> mine) {
-        LeafSum root = TreeComparison.root(mine);
-        context.ask(pair.peer(), id -> new TreeRequest.CompareLeaves(id, fence, pair.partition(), root), answer -> {
-            if (answer.isPresent() && answer.get() instanceof Reply.Leaves leaves) {
-                suspect(TreeComparison.differingLeaves(mine, leaves.sums()));
+    /** An arc whose parts cannot be read is compared key by key. */
+    @Override
+    public void parts(Arc arc, Consumer<Optional<Sums>> then) {
+        context.storage().readParts(arc, read -> {
+            if (!isPeerOlder && read instanceof Storage.Leaves.Found own && !own.equals(Storage.Leaves.Found.UNKNOWN)) {
+                context.ask(
+                        pair.peer(),
+                        id -> new TreeRequest.CompareParts(id, fence, pair.partition(), arc, false),
+                        answer -> then.accept(answer.flatMap(reply -> sums(arc, own, reply))));
             } else {
-                boolean isSame = answer.isPresent() && answer.get() instanceof Reply.Same;
-                then.accept(isSame ? Outcome.EQUAL : Outcome.FAILED);
+                then.accept(Optional.of(Sums.unknown(arc)));
             }
         });
     }
 
-    private void suspect(SortedSet<Integer> differing) {
-        SortedSet<Integer> before = suspects;
-        suspects = differing;
-        if (before != null) {
-            differing.retainAll(before);
+    private Optional<Sums> sums(Arc arc, Storage.Leaves.Found own, Reply reply) {
+        if (reply instanceof Reply.Leaves theirs) {
+            return Optional.of(new Sums(arc, Arc.PARTS, own.sums(), theirs.sums()));
+        } else if (reply instanceof Reply.Same) {
+            return Optional.of(new Sums(arc, Arc.PARTS, Map.of(), Map.of()));
         }
-        if (differing.isEmpty()) {
-            then.accept(Outcome.EQUAL);
-        } else if (before == null) {
-            then.accept(Outcome.SUSPECT);
-        } else {
-            nextStretch(differing);
-        }
+        isPeerOlder = reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST;
+        return isPeerOlder ? Optional.of(Sums.unknown(arc)) : Optional.empty();
     }
 
-    private void nextStretch(SortedSet<Integer> leaves) {
-        if (isLeafDone) {
-            leaves.remove(leaves.first());
-            isLeafDone = false;
-            after = Optional.empty();
-        }
-        if (isAlone || leaves.isEmpty()) {
-            then.accept(isAlone || hasFailed ? Outcome.FAILED : Outcome.EQUAL);
-        } else if (repaired >= REPAIRS_MAX) {
-            then.accept(Outcome.UNFINISHED);
-        } else {
-            LeafId leaf = new LeafId(pair.partition(), leaves.first());
-            context.storage()
-                    .scan(
-                            Table.RECORDS,
-                            leaf.span(context.partitions()),
-                            after.orElse(null),
-                            TreeContext.STRETCH,
-                            scan -> compareKeys(leaves, scan));
-        }
+    @Override
+    public void reconcile(Arc arc, boolean isEmptyThere, Consumer<Boolean> then) {
+        new ArcRepair(arc, then).readPage();
     }
 
-    /** If this node cannot list its own keys, all keys of the other owner are compared one by one. */
-    private void compareKeys(SortedSet<Integer> leaves, Storage.Scan scan) {
-        Storage.Scan.Page mine = scan instanceof Storage.Scan.Page page ? page : new Storage.Scan.Page(List.of(), true);
-        context.ask(
-                pair.peer(),
-                id -> new TreeRequest.CompareKeys(
-                        id,
-                        fence,
-                        pair.partition(),
-                        leaves.first(),
-                        after,
-                        TreeComparison.sums(mine.entries()),
-                        mine.isLast()),
-                answer -> {
-                    if (answer.isPresent() && answer.get() instanceof Reply.Differences differences) {
-                        after = differences.upTo();
-                        isLeafDone = after.isEmpty();
-                        toRepair.addAll(differences.keys());
-                        repair(leaves);
-                    } else {
-                        then.accept(Outcome.FAILED);
-                    }
-                });
-    }
+    private final class ArcRepair {
+        private final Arc arc;
+        private final Consumer<Boolean> then;
+        private final Deque<Key> toRepair = new ArrayDeque<>();
+        private Optional<Key> after = Optional.empty();
+        private int repairing;
+        private boolean isUnanswered;
 
-    private void repair(SortedSet<Integer> leaves) {
-        while (repairing < (context.ports().pace().isBusy() ? 1 : 8) && !toRepair.isEmpty()) {
-            repairing++;
-            repaired++;
-            new KeyRepair(context, fence, pair.peer(), toRepair.remove(), outcome -> {
-                        repairing--;
-                        hasFailed |= outcome != KeyRepair.Outcome.EQUAL;
-                        if (outcome == KeyRepair.Outcome.NO_ANSWER) {
-                            isAlone = true;
-                            toRepair.clear();
+        ArcRepair(Arc arc, Consumer<Boolean> then) {
+            this.arc = arc;
+            this.then = then;
+        }
+
+        /** If this node cannot list its own keys, all keys of the other owner are compared one by one. */
+        void readPage() {
+            BackgroundPace pace = context.ports().pace();
+            context.storage().scan(Table.RECORDS, Span.of(arc), after.orElse(null), pace.page(PAGE_KEYS_MAX), scan -> {
+                Storage.Scan.Page own =
+                        scan instanceof Storage.Scan.Page page ? page : new Storage.Scan.Page(List.of(), true);
+                List<TreeRequest.KeySum> keys = TreeComparison.sums(own.entries());
+                boolean isLast = own.isLast();
+                pace.next(keys.size(), own.valueBytes(), () -> compare(keys, isLast));
+            });
+        }
+
+        private void compare(List<TreeRequest.KeySum> keys, boolean isLast) {
+            int leaf = partition.partOf(arc.first());
+            Optional<Arc> part = Optional.of(arc).filter(any -> !arc.equals(partition.part(leaf, Arc.PARTS)));
+            context.ask(
+                    pair.peer(),
+                    id -> new TreeRequest.CompareKeys(id, fence, pair.partition(), leaf, part, after, keys, isLast),
+                    answer -> {
+                        if (answer.orElse(null) instanceof Reply.Differences differences) {
+                            after = differences.upTo();
+                            toRepair.addAll(differences.keys());
+                            repair();
+                        } else {
+                            then.accept(false);
                         }
-                        repair(leaves);
-                    })
-                    .start();
+                    });
         }
-        if (repairing == 0 && toRepair.isEmpty()) {
-            nextStretch(leaves);
+
+        private void repair() {
+            while (repairing < REPAIRS_PER_ARC && !toRepair.isEmpty()) {
+                repairing++;
+                KeyRepair next = new KeyRepair(context, fence, pair.peer(), toRepair.remove(), this::repaired);
+                context.ports().pace().next(RECORDS_PER_REPAIR, 0, next::start);
+            }
+            if (repairing > 0) {
+                return;
+            }
+            if (isUnanswered || after.isEmpty()) {
+                then.accept(!isUnanswered);
+            } else {
+                readPage();
+            }
+        }
+
+        private void repaired(KeyRepair.Outcome outcome) {
+            repairing--;
+            hasFailed |= outcome == KeyRepair.Outcome.FAILED;
+            if (outcome == KeyRepair.Outcome.NO_ANSWER) {
+                isUnanswered = true;
+                toRepair.clear();
+            }
+            repair();
         }
     }
 }

@@ -43,7 +43,7 @@ final class KeyRepair {
     private final StoreId peer;
     private final Key key;
     private final Consumer<Outcome> then;
-    private Runnable whenRepaired = () -> {};
+
     private boolean lacksOldMark;
 
     KeyRepair(TreeContext context, Fence fence, StoreId peer, Key key, Consumer<Outcome> then) {
@@ -52,12 +52,6 @@ final class KeyRepair {
         this.peer = peer;
         this.key = key;
         this.then = then;
-    }
-
-    /** @param repaired runs just before the outcome EQUAL if an owner lacked something, and not if both were equal */
-    void start(Runnable repaired) {
-        whenRepaired = repaired;
-        start();
     }
 
     void start() {
@@ -151,7 +145,7 @@ final class KeyRepair {
 
     private void done() {
         context.telemetry().count(Telemetry.Counter.TREE_DIFFERENCE);
-        whenRepaired.run();
+
         then.accept(Outcome.EQUAL);
     }
 

@@ -209,6 +209,14 @@ final class Rounds {
         }
     }
 
+    /** A pair that is under way has many differences. It is due until its exchange ends. */
+    void differs(Pair pair, long begun) {
+        ClusterView now = view;
+        if (now != null && now.isReachable(pair.peer()) && areOwners(now, pair)) {
+            due.putIfAbsent(pair, begun);
+        }
+    }
+
     void unfinished(Pair pair) {
         underWay.remove(pair);
         ClusterView now = view;

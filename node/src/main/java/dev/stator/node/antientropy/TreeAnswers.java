@@ -1,8 +1,10 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Change.LeafId;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.LeafSum;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * reads ask this one (PROTOCOL §5). Unreadable data is refused. One loop.
  */
 final class TreeAnswers {
+    private static final int PAGE_KEYS_MAX = 512;
+
     private final TreeContext context;
     private final ClockPruning clockPruning;
     private @Nullable ClusterView view;
@@ -42,9 +46,13 @@ final class TreeAnswers {
             refuse(question, reason, reply);
         } else if (question instanceof TreeRequest.CompareLeaves leaves
                 && leaves.root().isUnknown()) {
-            serveSynced(leaves, answer);
+            serveSynced(to -> serve(leaves, to), answer);
         } else if (question instanceof TreeRequest.CompareLeaves leaves) {
             serve(leaves, answer);
+        } else if (question instanceof TreeRequest.CompareParts parts && parts.isSynced()) {
+            serveSynced(to -> serve(parts, to), answer);
+        } else if (question instanceof TreeRequest.CompareParts parts) {
+            serve(parts, answer);
         } else if (question instanceof TreeRequest.CompareKeys keys) {
             serve(keys, answer);
         } else if (question instanceof TreeRequest.CompareTombstones tombstones) {
@@ -83,12 +91,12 @@ final class TreeAnswers {
     }
 
     /**
-     * Links ask without a root. Their sums must have all writes that were taken before the question, and none that a
-     * power cut could undo (PROTOCOL rule 33).
+     * Links ask for leaves without a root. Their sums must have all writes that were taken before the question, and
+     * none that a power cut could undo (PROTOCOL rule 33).
      */
-    private void serveSynced(TreeRequest.CompareLeaves question, Consumer<Reply> answer) {
+    private void serveSynced(Consumer<Consumer<Reply>> read, Consumer<Reply> answer) {
         context.records()
-                .whenDurable(() -> serve(question, reply -> context.records().whenDurable(() -> answer.accept(reply))));
+                .whenDurable(() -> read.accept(reply -> context.records().whenDurable(() -> answer.accept(reply))));
     }
 
     private void serve(TreeRequest.CompareLeaves question, Consumer<Reply> answer) {
@@ -103,14 +111,32 @@ final class TreeAnswers {
         });
     }
 
+    private void serve(TreeRequest.CompareParts question, Consumer<Reply> answer) {
+        if (!question.arc().hasParts()
+                || !Arc.of(question.partition(), context.partitions()).contains(question.arc())) {
+            refuse(question, Reply.Reason.NOT_OWNER, answer);
+            return;
+        }
+        context.storage().readParts(question.arc(), read -> {
+            Storage.Leaves.Found parts =
+                    read instanceof Storage.Leaves.Found found ? found : Storage.Leaves.Found.UNKNOWN;
+            answer.accept(new Reply.Leaves(question.id(), parts.sums()));
+        });
+    }
+
     private void serve(TreeRequest.CompareKeys question, Consumer<Reply> answer) {
-        LeafId leaf = new LeafId(question.partition(), question.leaf());
+        Arc leaf = Arc.of(question.partition(), context.partitions()).part(question.leaf(), LeafId.PER_PARTITION);
+        Arc arc = question.arc().orElse(leaf);
+        if (!leaf.contains(arc)) {
+            refuse(question, Reply.Reason.NOT_OWNER, answer);
+            return;
+        }
         context.storage()
                 .scan(
                         Table.RECORDS,
-                        leaf.span(context.partitions()),
+                        Span.of(arc),
                         question.after().orElse(null),
-                        TreeContext.STRETCH,
+                        context.ports().pace().page(PAGE_KEYS_MAX),
                         scan -> {
                             if (scan instanceof Storage.Scan.Page page) {
                                 answer.accept(TreeComparison.differences(question.id(), question, page));

@@ -4,7 +4,6 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.TreeRequest.CompareKeys;
 import dev.stator.node.message.TreeRequest.KeySum;
-import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.LeafSum;
 import dev.stator.ring.Key;
@@ -12,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 final class TreeComparison {
     private TreeComparison() {}
@@ -27,18 +24,6 @@ final class TreeComparison {
             root = root.plus(sum);
         }
         return root;
-    }
-
-    /** The leaves that differ. A leaf that is unknown to one of the owners always differs. */
-    static SortedSet<Integer> differingLeaves(Map<Integer, LeafSum> mine, Map<Integer, LeafSum> theirs) {
-        SortedSet<Integer> differing = new TreeSet<>();
-        for (int leaf = 0; leaf < LeafId.PER_PARTITION; leaf++) {
-            LeafSum sum = mine.getOrDefault(leaf, LeafSum.ZERO);
-            if (sum.isUnknown() || !sum.equals(theirs.getOrDefault(leaf, LeafSum.ZERO))) {
-                differing.add(leaf);
-            }
-        }
-        return differing;
     }
 
     /**

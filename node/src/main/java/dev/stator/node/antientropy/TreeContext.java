@@ -41,8 +41,6 @@ record TreeContext(
         BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
     static final int WAIT_MILLIS = 4_000;
 
-    static final Storage.PageLimit STRETCH = new Storage.PageLimit(512, 1 << 20);
-
     Storage storage() {
         return ports.storage();
     }

@@ -152,7 +152,9 @@ final class AdminPages implements Resources {
         body.put("transferBytesLeft", report.bytesLeft());
         body.put("partitionBytes", now.partitionBytes());
         body.put("members", members(now));
-        body.put("links", now.links().stream().map(AdminPages::link).toList());
+        body.put(
+                "links",
+                now.links().stream().map(link -> link(link, now.owned())).toList());
         FileStore disk = Files.getFileStore(data);
         body.put(
                 "disk",
@@ -174,13 +176,13 @@ final class AdminPages implements Resources {
         return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
     }
 
-    private static Map<String, Object> link(LinkSeen link) {
+    private static Map<String, Object> link(LinkSeen link, int ownedPartitions) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("name", link.store().name());
         entry.put("clusterId", link.store().clusterId());
         entry.put("state", StoreDescription.nameOf(link.state()));
         entry.put("lagSeconds", link.lagMillis() / 1000);
-        entry.put("message", link.message());
+        entry.put("message", link.withProgress(ownedPartitions).message());
         entry.put("sweep", link.store().sweep());
         entry.put("restored", link.store().isRestored());
         entry.put("reliesOn", link.reliesOn());

@@ -71,7 +71,7 @@ public final class NodeLinks implements LinkInbox {
             then.accept(new LinkReply.Failed("the request does not fit " + partitions + " partitions"));
         } else if (request instanceof LinkRequest.States states
                 && !states.records().isEmpty()) {
-            split(clusterId, other, states.records(), then);
+            split(clusterId, other, states, then);
         } else if (request instanceof LinkRequest.Chunk chunk) {
             serve(chunk.key().partition(partitions) % seats.size(), clusterId, other, request, then);
         } else {
@@ -91,7 +91,8 @@ public final class NodeLinks implements LinkInbox {
     }
 
     /** Gives each shard the states of its keys, and gathers the outcomes on shard 0's loop. */
-    private void split(String clusterId, LinkProfile other, List<Reply.KeyRecord> records, Consumer<LinkReply> then) {
+    private void split(String clusterId, LinkProfile other, LinkRequest.States states, Consumer<LinkReply> then) {
+        List<Reply.KeyRecord> records = states.records();
         Map<Integer, List<Integer>> placesByShard = new TreeMap<>();
         for (int i = 0; i < records.size(); i++) {
             int shard = records.get(i).key().partition(partitions) % seats.size();
@@ -101,7 +102,7 @@ public final class NodeLinks implements LinkInbox {
         int[] waiting = {placesByShard.size()};
         placesByShard.forEach((shard, places) -> {
             LinkRequest part =
-                    new LinkRequest.States(places.stream().map(records::get).toList());
+                    new LinkRequest.States(places.stream().map(records::get).toList(), states.isBacklog());
             serve(
                     shard,
                     clusterId,

@@ -1,11 +1,10 @@
 package dev.stator.node.link;
 
+import dev.stator.node.compare.Sums;
+import dev.stator.node.message.Arc;
 import dev.stator.node.port.Change;
-import dev.stator.node.port.Span;
 import dev.stator.node.version.LeafSum;
-import dev.stator.ring.Key;
-import java.util.Arrays;
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -29,47 +28,22 @@ record Arcs(int own, int other) {
         return part / (parts() / other);
     }
 
-    /** The positions of the arcs {@code first} to {@code last} of a part. */
-    Span span(int part, int first, int last) {
-        Span whole = Span.of(part, parts());
-        return new Span(
-                whole.part(first, perPart()).first(),
-                whole.part(last, perPart()).last());
+    /** The sums of the arcs of a part, from the leaves of the two partitions that contain it. */
+    Sums sums(int part, Map<Integer, LeafSum> ownLeaves, Map<Integer, LeafSum> otherLeaves) {
+        return new Sums(Arc.of(part, parts()), perPart(), sums(part, own, ownLeaves), sums(part, other, otherLeaves));
     }
 
-    int arcOf(Key key) {
-        return key.partition(parts() * perPart()) % perPart();
-    }
-
-    /**
-     * The result of a comparison.
-     *
-     * @param differing the arcs in which this store has keys that the other one may lack
-     */
-    record Compared(BitSet differing, BitSet emptyHere, BitSet emptyThere) {}
-
-    Compared compare(int part, Map<Integer, LeafSum> ownLeaves, Map<Integer, LeafSum> otherLeaves) {
-        LeafSum[] here = sums(part, own, ownLeaves);
-        LeafSum[] there = sums(part, other, otherLeaves);
-        Compared result = new Compared(new BitSet(), new BitSet(), new BitSet());
-        for (int arc = 0; arc < here.length; arc++) {
-            result.differing.set(arc, here[arc].isUnknown() || !here[arc].equals(there[arc]));
-            result.emptyHere.set(arc, here[arc].equals(LeafSum.ZERO));
-            result.emptyThere.set(arc, there[arc].equals(LeafSum.ZERO));
-        }
-        result.differing.andNot(result.emptyHere);
-        return result;
-    }
-
-    private LeafSum[] sums(int part, int partitions, Map<Integer, LeafSum> leaves) {
-        LeafSum[] sums = new LeafSum[perPart()];
-        Arrays.fill(sums, LeafSum.ZERO);
+    private Map<Integer, LeafSum> sums(int part, int partitions, Map<Integer, LeafSum> leaves) {
+        Map<Integer, LeafSum> sums = new HashMap<>();
         int firstLeaf = part / (parts() / partitions) * Change.LeafId.PER_PARTITION;
         int leavesPerArc = partitions / Math.min(own, other);
         leaves.forEach((leaf, sum) -> {
-            int arc = (firstLeaf + leaf) / leavesPerArc - part * sums.length;
-            if (arc >= 0 && arc < sums.length) {
-                sums[arc] = sum.isUnknown() || sums[arc].isUnknown() ? LeafSum.UNKNOWN : sums[arc].plus(sum);
+            int arc = (firstLeaf + leaf) / leavesPerArc - part * perPart();
+            if (arc >= 0 && arc < perPart()) {
+                sums.merge(
+                        arc,
+                        sum,
+                        (one, more) -> one.isUnknown() || more.isUnknown() ? LeafSum.UNKNOWN : one.plus(more));
             }
         });
         return sums;

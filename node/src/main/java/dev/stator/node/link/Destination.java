@@ -12,13 +12,15 @@ interface Destination {
 
     int partitions();
 
-    boolean takesChunks();
+    /** The level of the link protocol that the store serves. */
+    int level();
+
+    default boolean takesChunks() {
+        return level() >= LinkRequest.Chunk.LEVEL;
+    }
 
     /** Is a key that the store has failed to keep sure to be found again? */
     boolean mayForget();
-
-    /** Are users served there or here? Then catching up yields to them. */
-    boolean hasUsers();
 
     /** {@code then} runs once, later, on the loop. */
     void ask(LinkRequest request, Consumer<LinkReply> then);

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * Sends the states of keys to one store (PROTOCOL rules 22, 23 and 25):
  *
  * <ol>
- *   <li>Keys wait in a {@link KeyQueue}. In their turn their newest states are read, and sent in a batch.
+ *   <li>Keys wait in a {@link KeyQueue}. In their turn their newest states are read, unless a scan has just done
+ *       so, and sent in a batch.
  *   <li>A window limits the bytes on their way. It grows with quick answers, and halves with slow ones.
  *   <li>A large state waits in a queue of its own for the {@link ChunkSender}.
  *   <li>A key that was not kept is tried again in the next second, without bytes until the other store asks for them.
@@ -41,6 +42,9 @@ final class KeySender {
     private static final long BATCH_BYTES_MAX = 1 << 20;
     private static final int PER_STATE_BYTES = 512;
     private static final int ATTEMPTS_MAX = 3;
+    /** A user's write waits behind no more keys of a scan. */
+    private static final int SCANNED_MAX = 256;
+
     private static final long GATHER_MILLIS = 10;
     private static final long QUICK_MILLIS = 1_000;
 
@@ -70,8 +74,16 @@ final class KeySender {
     }
 
     void add(Key key, long since, boolean withBytes) {
-        add(queue, new Waiting(key, since, withBytes, 0));
+        add(new Waiting(key, since, withBytes, 0));
+    }
+
+    void add(Waiting one) {
+        add(queue, one);
         gather();
+    }
+
+    boolean hasRoomForScanned() {
+        return waiting() <= SCANNED_MAX && queue.scannedBytes() <= WINDOW_BYTES_MAX / 2 / context.settings.shards();
     }
 
     /** Called each second while the store is up. */
@@ -132,6 +144,7 @@ final class KeySender {
         private final long begun = context.now();
         private final List<Waiting> keys = new ArrayList<>();
         private final List<Reply.KeyRecord> records = new ArrayList<>();
+        private long readAt = begun; // of the oldest state
         private int reads;
         private long bytes;
 
@@ -143,7 +156,15 @@ final class KeySender {
                 send();
                 return;
             }
-            Waiting next = queue.remove();
+            Waiting first = queue.remove();
+            Waiting next = new Waiting(first.key(), first.since(), first.withBytes(), first.failures());
+            KeyQueue.Scanned scanned = first.scanned();
+            if (scanned != null && context.now() - scanned.at() <= READ_MILLIS_MAX / 2) {
+                readAt = Math.min(readAt, scanned.at());
+                take(next, scanned.state());
+                fill();
+                return;
+            }
             keys.add(next); // it counts for the lag while it is read
             context.shard.read(
                     next.key(),
@@ -175,15 +196,22 @@ final class KeySender {
         }
 
         private void send() {
-            if (keys.isEmpty() || !destination.isUp() || context.now() - begun > READ_MILLIS_MAX) {
+            if (keys.isEmpty() || !destination.isUp() || context.now() - readAt > READ_MILLIS_MAX) {
                 batches.remove(this);
                 keys.forEach(KeySender.this::retry);
             } else {
                 sentBytes += bytes;
-                destination.ask(new LinkRequest.States(records), this::answered);
+                destination.ask(new LinkRequest.States(records, isBacklog()), this::answered);
             }
             isGathering = false;
             gather();
+        }
+
+        private boolean isBacklog() {
+            long old = keys.stream()
+                    .filter(one -> one.since() <= context.unknownAge())
+                    .count();
+            return 2 * old > keys.size() && destination.level() >= LinkRequest.States.BACKLOG_LEVEL;
         }
 
         private void answered(LinkReply reply) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>It says hello each second. The link is up while the other store welcomes it and {@link LinkDecision} agrees.
  *   <li>Failures count after {@value #PATIENCE_MILLIS} ms, since another node of that store may take over.
- *   <li>While the link is up, {@link KeySender} sends keys. Whenever it comes up, {@link Comparison} begins anew.
+ *   <li>While the link is up, {@link KeySender} sends keys. Whenever it comes up, {@link Comparisons} begin anew.
  *   <li>The lag is the age of the oldest {@link Backlog}.
  * </ol>
  *
@@ -43,7 +43,7 @@ final class Link implements Destination {
     private final LinkContext context;
     private final LinkNetwork network;
     private final KeySender sender;
-    private final Comparison comparison;
+    private final Comparisons comparison;
     private final ThirdStores thirdStores;
     private final LagNote lagNote;
     private LinkedStore store;
@@ -58,7 +58,7 @@ final class Link implements Destination {
     private int partitions;
     private long welcomedAt;
     private boolean isGreeting;
-    private boolean hasUsersThere;
+
     private int behindInARow;
 
     /** @param network answers on the loop, and never inside the call */
@@ -67,7 +67,7 @@ final class Link implements Destination {
         this.network = network;
         this.store = store;
         this.sender = new KeySender(context, this, this::forgotten);
-        this.comparison = new Comparison(context, this, sender);
+        this.comparison = new Comparisons(context, this, sender);
         this.thirdStores = new ThirdStores(context, store.clusterId(), comparison);
         this.lagNote = new LagNote(context, store.clusterId());
         this.welcomedAt = context.unknownAge();
@@ -139,18 +139,13 @@ final class Link implements Destination {
     }
 
     @Override
-    public boolean hasUsers() {
-        return hasUsersThere || context.hasUsers();
-    }
-
-    @Override
     public int partitions() {
         return partitions;
     }
 
     @Override
-    public boolean takesChunks() {
-        return details.level() >= LinkRequest.Chunk.LEVEL;
+    public int level() {
+        return details.level();
     }
 
     /** A store of level 0 answers a comparison from one disk, and so hides a key that is not on W. */
@@ -219,7 +214,14 @@ final class Link implements Destination {
         List<String> differences = isUp
                 ? LinkDecision.differences(context.settings.clusterId(), context.details(), store, details)
                 : List.of();
-        return new LinkSeen(store, state, lagMillis, sender.waiting(), message, reachableMembers)
+        return new LinkSeen(
+                        store,
+                        state,
+                        lagMillis,
+                        sender.waiting(),
+                        isUp ? comparison.partitionsLeft() : 0,
+                        message,
+                        reachableMembers)
                 .remarking(String.join("; ", differences));
     }
 
@@ -252,7 +254,7 @@ final class Link implements Destination {
         if (isBehind) {
             network.reconnect(store.clusterId());
         }
-        hasUsersThere = other.hasUsers();
+
         LinkProfile own = context.profile();
         Optional<String> refusal = LinkDecision.refusal(store, own, other)
                 .or(() -> LinkDecision.clockRefusal(askedMillis, other, own.wallMillis()));

@@ -28,6 +28,9 @@ final class LinkContext {
     /** A link is in step while its lag is shorter. */
     static final long IN_STEP_MILLIS = 10_000;
 
+    /** A key costs the background budget so many times its size, since its owners write a copy each. */
+    private static final int COPIES = 3;
+
     final Links.Settings settings;
     final Ports ports;
     final LocalShard shard;
@@ -72,6 +75,11 @@ final class LinkContext {
 
     boolean hasUsers() {
         return pace.hasUsers();
+    }
+
+    /** Runs {@code next} once the background budget has paid for keys that go from one store to the other. */
+    void payForCopies(int keys, long bytes, Runnable next) {
+        pace.next(COPIES * keys, COPIES * bytes, next);
     }
 
     LinkProfile profile() {

@@ -2,8 +2,10 @@ package dev.stator.node.link;
 
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.Reply;
 import dev.stator.node.port.Clock;
 import dev.stator.ring.Key;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Serves what linked stores ask of this shard. A purge asks it too, as one more of the stores. One loop. */
@@ -29,14 +31,26 @@ final class OwnStore implements Destination {
         } else if (request instanceof LinkRequest.Chunk chunk) {
             then.accept(new LinkReply.Received(chunks.add(chunk, context.now())));
         } else if (request instanceof LinkRequest.States states) {
-            arrivals.add(states.records().stream().map(chunks::completed).toList(), arrived, then);
-        } else if (request instanceof LinkRequest.Leaves leaves) {
-            OwnerAnswers.leaves(context, leaves.partition(), then);
+            List<Reply.KeyRecord> records =
+                    states.records().stream().map(chunks::completed).toList();
+            arrivals.add(records, arrived, states.isBacklog() ? paced(records, then) : then);
+
         } else if (request instanceof LinkRequest.Tombstones tombstones) {
             OwnerAnswers.tombstones(context, tombstones, then);
+        } else if (request instanceof LinkRequest.OfPartition sums) {
+            OwnerAnswers.sums(context, sums, then);
         } else {
             throw new IllegalStateException("no such request: " + request);
         }
+    }
+
+    /** The answer waits for the background budget, so the sender's window slows the backlog down. */
+    private Consumer<LinkReply> paced(List<Reply.KeyRecord> records, Consumer<LinkReply> then) {
+        int count = records.size();
+        long bytes = records.stream()
+                .mapToLong(record -> record.state().valueBytes())
+                .sum();
+        return reply -> context.payForCopies(count, bytes, () -> then.accept(reply));
     }
 
     void tick() {
@@ -45,8 +59,8 @@ final class OwnStore implements Destination {
     }
 
     @Override
-    public boolean takesChunks() {
-        return false;
+    public int level() {
+        return 0;
     }
 
     @Override
@@ -57,11 +71,6 @@ final class OwnStore implements Destination {
     @Override
     public boolean isUp() {
         return true;
-    }
-
-    @Override
-    public boolean hasUsers() {
-        return context.hasUsers();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TreeRequest;
+import dev.stator.node.port.Storage;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.Key;
@@ -22,14 +23,14 @@ final class OwnerAnswers {
     private OwnerAnswers() {}
 
     /** Answers with the sums that W owners hold on their disks. */
-    static void leaves(LinkContext context, int partition, Consumer<LinkReply> then) {
+    static void sums(LinkContext context, LinkRequest.OfPartition question, Consumer<LinkReply> then) {
         ClusterView view = context.view();
-        List<StoreId> readers = view.ring().placement(partition).readers();
+        List<StoreId> readers = view.ring().placement(question.partition()).readers();
         QuorumSums quorum = new QuorumSums(context.settings.writeQuorum(), readers.size());
         Consumer<LinkReply> answered = reply -> quorum.add(reply).ifPresent(then);
         for (StoreId owner : readers) {
             if (view.isReachable(owner)) {
-                leaves(context, owner, partition, answered);
+                sums(context, owner, question, answered);
             } else {
                 context.ports
                         .timers()
@@ -38,15 +39,25 @@ final class OwnerAnswers {
         }
     }
 
-    static void leaves(LinkContext context, StoreId owner, int partition, Consumer<LinkReply> then) {
+    /** Asks one owner for the sums of leaves or parts. One of an older release knows no parts. */
+    static void sums(LinkContext context, StoreId owner, LinkRequest.OfPartition question, Consumer<LinkReply> then) {
+        int partition = question.partition();
         Fence fence = context.view().fence(context.view().ring().placement(partition));
         context.askOwner(
                 owner,
-                id -> new TreeRequest.CompareLeaves(id, fence, partition, LeafSum.UNKNOWN),
-                reply -> then.accept(
-                        reply.orElse(null) instanceof Reply.Leaves leaves
-                                ? new LinkReply.Sums(leaves.sums())
-                                : new LinkReply.Failed("no owner gives the sums of partition " + partition)));
+                id -> question instanceof LinkRequest.Parts parts
+                        ? new TreeRequest.CompareParts(id, fence, partition, parts.arc(), true)
+                        : new TreeRequest.CompareLeaves(id, fence, partition, LeafSum.UNKNOWN),
+                reply -> {
+                    if (reply.orElse(null) instanceof Reply.Leaves leaves) {
+                        then.accept(new LinkReply.Sums(leaves.sums()));
+                    } else if (reply.orElse(null) instanceof Reply.Refused refused
+                            && refused.reason() == Reply.Reason.UNKNOWN_REQUEST) {
+                        then.accept(new LinkReply.Sums(Storage.Leaves.Found.UNKNOWN.sums()));
+                    } else {
+                        then.accept(new LinkReply.Failed("no owner gives the sums of partition " + partition));
+                    }
+                });
     }
 
     /** All owners must answer, under one placement without a move (PROTOCOL rule 28). */

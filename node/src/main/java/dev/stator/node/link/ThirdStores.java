@@ -16,13 +16,13 @@ import java.util.Set;
 final class ThirdStores {
     private final LinkContext context;
     private final String clusterId;
-    private final Comparison comparison;
+    private final Comparisons comparison;
     private Set<String> direct = Set.of(); // cluster ids
     private Backlog uncompared = Backlog.NONE;
     private long recordWrites;
 
     /** @param clusterId of the store that the link leads to */
-    ThirdStores(LinkContext context, String clusterId, Comparison comparison) {
+    ThirdStores(LinkContext context, String clusterId, Comparisons comparison) {
         this.context = context;
         this.clusterId = clusterId;
         this.comparison = comparison;

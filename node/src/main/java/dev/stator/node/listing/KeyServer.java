@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Answers questions for the keys of partitions from applied records:
  *
  * <ol>
- *   <li>Questions wait in line, and one short scan runs at a time. So a user's read waits for one scan at most.
+ *   <li>Questions wait in line, and one short scan runs at a time.  The background budget pays for each.
  *   <li>A question is answered after some scans or {@value #ANSWER_MILLIS_MAX} ms, even if few records matched: {@link
  *       KeysAnswer}.
  *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered.
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * One loop.
  */
 final class KeyServer {
-    private static final Storage.PageLimit SCAN = new Storage.PageLimit(512, 256 << 10);
+    private static final int SCAN_RECORDS_MAX = 512;
     private static final int WAITING_MAX = 1024;
     private static final long ANSWER_MILLIS_MAX = 200;
 
@@ -38,6 +38,8 @@ final class KeyServer {
     private final BackgroundPace pace;
     private final Deque<Question> waiting = new ArrayDeque<>();
     private boolean isBusy;
+    private int scannedRecords; // in the last scan, which the next one waits for
+    private long scannedBytes;
     private @Nullable ClusterView view;
 
     KeyServer(Storage storage, Clock clock, BackgroundPace pace) {
@@ -90,8 +92,14 @@ final class KeyServer {
             Question question = next;
             KeysAnswer answer = new KeysAnswer(question.request());
             Clock.Ticks end = clock.monotonic().plusMillis(ANSWER_MILLIS_MAX);
-            pace.next(() -> scan(question, answer, end));
+            afterLastScan(() -> scan(question, answer, end));
         }
+    }
+
+    private void afterLastScan(Runnable step) {
+        pace.next(scannedRecords, scannedBytes, step);
+        scannedRecords = 0;
+        scannedBytes = 0;
     }
 
     private void scan(Question question, KeysAnswer answer, Clock.Ticks end) {
@@ -103,10 +111,14 @@ final class KeyServer {
         Span span = new Span(
                 Span.of(request.partition(), partitions).first(),
                 Span.of(request.partition() + request.count() - 1, partitions).last());
-        storage.scan(Table.RECORDS, span, answer.reached(), SCAN, scan -> {
+        Consumer<Storage.Scan> scanned = scan -> {
+            if (scan instanceof Storage.Scan.Page read) {
+                scannedRecords = read.entries().size();
+                scannedBytes = read.valueBytes();
+            }
             boolean isMore = scan instanceof Storage.Scan.Page page && !answer.isCompleteWith(page);
             if (isMore && !clock.monotonic().isAfter(end)) {
-                pace.next(() -> scan(question, answer, end));
+                afterLastScan(() -> scan(question, answer, end));
                 return;
             }
             Reply.Reason changed = reasonAgainst(request);
@@ -117,6 +129,12 @@ final class KeyServer {
                 refuse(request, reason, question.answer());
             }
             next();
-        });
+        };
+        Storage.PageLimit limit = pace.page(SCAN_RECORDS_MAX);
+        if (request.prefix().isPresent()) {
+            storage.scanPrefix(span, request.prefix().get(), answer.reached(), limit, scanned);
+        } else {
+            storage.scan(Table.RECORDS, span, answer.reached(), limit, scanned);
+        }
     }
 }

@@ -10,8 +10,11 @@ import java.util.Optional;
  * @param links the stores that the node is linked with
  */
 public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links) {
-    /** Level 1 has these details, takes chunks, and answers with sums that W owners hold. */
-    public static final int LEVEL = 1;
+    /**
+     * Level 1 has these details, takes chunks, and answers with sums that W owners hold. Level 2 divides leaves into
+     * parts, and paces a backlog.
+     */
+    public static final int LEVEL = 2;
 
     /** Stands for the details of a node of level 0, which tells none. */
     public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of());

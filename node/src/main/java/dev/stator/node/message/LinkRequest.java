@@ -13,9 +13,23 @@ public sealed interface LinkRequest {
     /** "Do you take what I send?" Answered by {@link LinkReply.Welcome}. */
     record Hello() implements LinkRequest {}
 
-    /** "Bring these states to their owners." Answered by {@link LinkReply.Outcomes}. Bytes may be left out. */
-    record States(List<Reply.KeyRecord> records) implements LinkRequest {
+    /**
+     * "Bring these states to their owners." Answered by {@link LinkReply.Outcomes}. Bytes may be left out.
+     *
+     * @param isBacklog whether most of them have waited for long, so that they are background work
+     */
+    record States(List<Reply.KeyRecord> records, boolean isBacklog) implements LinkRequest {
         public static final int KEYS_MAX = 256;
+        public static final int BACKLOG_LEVEL = 2;
+
+        public States(List<Reply.KeyRecord> records) {
+            this(records, false);
+        }
+
+        @Override
+        public int level() {
+            return isBacklog ? BACKLOG_LEVEL : 0;
+        }
     }
 
     /**
@@ -46,6 +60,16 @@ public sealed interface LinkRequest {
 
     /** "What are the sums of this partition?" Answered by {@link LinkReply.Sums}. */
     record Leaves(int partition) implements OfPartition {}
+
+    /** "What are the sums of the parts of this arc?" Answered by {@link LinkReply.Sums}. */
+    record Parts(int partition, Arc arc) implements OfPartition {
+        public static final int LEVEL = 2;
+
+        @Override
+        public int level() {
+            return LEVEL;
+        }
+    }
 
     /** "Ask all owners about these tombstones." Answered by {@link LinkReply.Objections}. */
     record Tombstones(int partition, long linkSet, PurgeStep step, List<TreeRequest.KeySum> keys)

@@ -18,8 +18,16 @@ public sealed interface TreeRequest extends PartitionRequest {
     record CompareLeaves(RequestId id, Fence fence, int partition, LeafSum root) implements TreeRequest {}
 
     /**
+     * "What are the sums of the parts of this arc?" Answered by {@link Reply.Leaves}, with the low 64 bits of each.
+     *
+     * @param isSynced whether the sums must have all earlier writes, and none that a power cut could undo
+     */
+    record CompareParts(RequestId id, Fence fence, int partition, Arc arc, boolean isSynced) implements TreeRequest {}
+
+    /**
      * "These are my keys on a part of a leaf. Where do you differ?" Answered by {@link Reply.Differences}.
      *
+     * @param arc if present, takes the place of the leaf in which it lies
      * @param after the key behind which the part begins; empty for the beginning of the leaf
      * @param keys all keys of the part, in the order of positions and keys
      * @param reachesEnd whether the part goes to the end of the leaf; else it ends with the last key
@@ -29,6 +37,7 @@ public sealed interface TreeRequest extends PartitionRequest {
             Fence fence,
             int partition,
             int leaf,
+            Optional<Arc> arc,
             Optional<Key> after,
             List<KeySum> keys,
             boolean reachesEnd)

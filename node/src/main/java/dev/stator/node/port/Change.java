@@ -6,8 +6,16 @@ import dev.stator.ring.Key;
 
 /** One change of a batch. A batch becomes visible as a whole and durable as a whole. */
 public sealed interface Change {
-    /** Writes a record and replaces the key's old one. */
-    record Put(Table table, Key key, StoredRecord record) implements Change {}
+    /**
+     * Writes a record and replaces the key's old one.
+     *
+     * @param mayBeNew false if the key is known to have a record
+     */
+    record Put(Table table, Key key, StoredRecord record, boolean mayBeNew) implements Change {
+        public Put(Table table, Key key, StoredRecord record) {
+            this(table, key, record, true);
+        }
+    }
 
     /** Deletes the record of a key. */
     record Drop(Table table, Key key) implements Change {}

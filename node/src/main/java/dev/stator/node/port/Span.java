@@ -1,5 +1,6 @@
 package dev.stator.node.port;
 
+import dev.stator.node.message.Arc;
 import dev.stator.ring.Key;
 
 /**
@@ -14,6 +15,10 @@ public record Span(long first, long last) {
             throw new IllegalArgumentException(
                     "a span from " + Long.toHexString(first) + " back to " + Long.toHexString(last));
         }
+    }
+
+    public static Span of(Arc arc) {
+        return new Span(arc.first(), arc.last());
     }
 
     /** One of {@code parts} equal arcs of the ring, such as a partition. {@code parts} is a power of two. */

@@ -1,5 +1,6 @@
 package dev.stator.node.port;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -8,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,20 @@ public interface Storage {
      * @param after the last key of the previous page, which may be deleted by now; null for the first page
      */
     void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then);
+
+    /**
+     * Like {@link #scan} of the records, but the page may leave out keys without this prefix. A page that is not the
+     * last one still has an entry, behind which the next page begins.
+     */
+    default void scanPrefix(Span span, Key prefix, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        scan(Table.RECORDS, span, after, limit, then);
+    }
+
+    /**
+     * Reads the sums of the {@value Arc#PARTS} parts of an arc within one partition, without reading records. They have
+     * only their low 64 bits, and a missing one is zero. If the storage cannot tell, all are {@link LeafSum#UNKNOWN}.
+     */
+    void readParts(Arc arc, Consumer<Leaves> then);
 
     /** Reads the sums of a partition's leaves; a missing one is {@link LeafSum#ZERO}. */
     void readLeaves(int partition, Consumer<Leaves> then);
@@ -85,7 +103,17 @@ public interface Storage {
 
     sealed interface Scan {
         /** @param isLast whether the span has no further records */
-        record Page(List<Entry> entries, boolean isLast) implements Scan {}
+        record Page(List<Entry> entries, boolean isLast) implements Scan {
+            public long valueBytes() {
+                long bytes = 0;
+                for (Entry entry : entries) {
+                    bytes += entry.record() instanceof Lookup.Found found
+                            ? found.record().state().valueBytes()
+                            : 0;
+                }
+                return bytes;
+            }
+        }
 
         record Failed(String reason) implements Scan {}
     }
@@ -94,8 +122,13 @@ public interface Storage {
     record Entry(Key key, Lookup record) {}
 
     sealed interface Leaves {
-        /** @param sums by the index of the leaf in its partition */
-        record Found(Map<Integer, LeafSum> sums) implements Leaves {}
+        /** @param sums by the index of the leaf in its partition, or of the part in its arc */
+        record Found(Map<Integer, LeafSum> sums) implements Leaves {
+            public static final Found UNKNOWN = new Found(IntStream.range(0, Arc.PARTS)
+                    .boxed()
+                    .collect(Collectors.toMap(
+                            part -> part, part -> LeafSum.UNKNOWN, (one, other) -> one, TreeMap::new)));
+        }
 
         record Failed(String reason) implements Leaves {}
     }

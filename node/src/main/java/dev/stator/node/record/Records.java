@@ -283,7 +283,8 @@ public final class Records {
     public void write(Key key, StoredRecord record, boolean isUsed, Storage.Progress progress) {
         StoredRecord before = before(key);
         StoredRecord marked = companion.marked(before == null ? StoredRecord.ABSENT : before, record);
-        replace(key, marked, new Change.Put(table, key, marked), isUsed, progress);
+        boolean mayBeNew = before == null || before.state().isAbsent();
+        replace(key, marked, new Change.Put(table, key, marked, mayBeNew), isUsed, progress);
     }
 
     public void drop(Key key, Storage.Progress progress) {

@@ -2,23 +2,17 @@ package dev.stator.node.rocks;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Span;
-import dev.stator.node.port.Storage;
-import dev.stator.node.version.LeafSum;
-import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +26,6 @@ import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
@@ -44,9 +37,11 @@ final class RocksDatabase implements AutoCloseable {
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final ReadOptions readOptions;
-    private final ReadOptions scanOptions;
     private final CompactRangeOptions compactOptions;
     private final RocksLog log;
+    private final RecordIndex index;
+    private final RecordScans scans;
+    private final PrefixScan prefixes;
     private final DatabaseFiles files;
     private final AtomicLong rangeCompactions = new AtomicLong();
     private boolean isClosed;
@@ -105,7 +100,7 @@ final class RocksDatabase implements AutoCloseable {
                 families.put(family, own(opened.next()));
             }
             readOptions = own(new ReadOptions());
-            scanOptions = own(new ReadOptions().setFillCache(false));
+
             compactOptions = own(new CompactRangeOptions()
                     .setExclusiveManualCompaction(false) // writes go on, and need compaction too
                     .setCanceled(false)); // otherwise a running compaction does not see a later change
@@ -113,7 +108,14 @@ final class RocksDatabase implements AutoCloseable {
             files.requireWholeBlobFiles(database);
             directory.databaseCreated();
             manifest.update(database);
-            log = own(new RocksLog(database, families, mark, manifest, buffersLog, directory.acceptsLoss()));
+
+            int partitions = directory.settings().partitions();
+            index = new RecordIndex(
+                    database, handle(Family.NOTES), directory.acceptsLoss() || RocksLog.isUnindexed(database));
+            scans = new RecordScans(database, families, index, partitions);
+            prefixes = new PrefixScan(database, families, index, scans, partitions);
+            log = own(new RocksLog(database, families, index, mark, manifest, buffersLog, directory.acceptsLoss()));
+
             directory.lossAccepted();
         } catch (RocksDBException | IOException | RuntimeException e) {
             closeNatives();
@@ -148,49 +150,16 @@ final class RocksDatabase implements AutoCloseable {
         return Objects.requireNonNull(families.get(family));
     }
 
-    /** One page of a table's records. A scan does not evict blocks from the cache. */
-    Storage.Scan.Page scan(Family family, Span span, @Nullable Key after, Storage.PageLimit limit)
-            throws RocksDBException {
-        List<Storage.Entry> entries = new ArrayList<>();
-        long bytes = 0;
-        try (RocksIterator records = database.newIterator(handle(family), scanOptions)) {
-            byte[] skipped = after == null ? null : RecordKey.of(after);
-            for (records.seek(skipped == null ? RecordKey.before(span.first()) : skipped);
-                    records.isValid();
-                    records.next()) {
-                byte[] encoded = records.key();
-                Key key = RecordKey.read(encoded);
-                if (key == null || Arrays.equals(encoded, skipped)) {
-                    continue;
-                }
-                if (!span.contains(key)) {
-                    return new Storage.Scan.Page(entries, true);
-                }
-                if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
-                    return new Storage.Scan.Page(entries, false);
-                }
-                byte[] value = records.value();
-                bytes += (long) encoded.length + value.length;
-                entries.add(new Storage.Entry(key, RocksStorage.decoded(value)));
-            }
-            records.status(); // throws if a broken block, and not the end of the records, has ended the iteration
-        }
-        return new Storage.Scan.Page(entries, true);
+    RecordIndex index() {
+        return index;
     }
 
-    Map<Integer, LeafSum> leaves(int partition) throws RocksDBException {
-        Map<Integer, LeafSum> sums = new TreeMap<>();
-        try (RocksIterator leaves = database.newIterator(handle(Family.LEAVES), scanOptions)) {
-            for (leaves.seek(LeafKey.of(new LeafId(partition, 0))); leaves.isValid(); leaves.next()) {
-                LeafId leaf = LeafKey.read(leaves.key());
-                if (leaf.partition() != partition) {
-                    break;
-                }
-                sums.put(leaf.leaf(), LeafKey.decoded(leaves.value()));
-            }
-            leaves.status();
-        }
-        return sums;
+    RecordScans scans() {
+        return scans;
+    }
+
+    PrefixScan prefixes() {
+        return prefixes;
     }
 
     /**
@@ -225,12 +194,8 @@ final class RocksDatabase implements AutoCloseable {
     byte @Nullable [] firstNote(byte[] prefix) throws RocksDBException {
         byte[] end = prefix.clone();
         end[end.length - 1]++;
-        try (Slice bound = new Slice(end);
-                ReadOptions bounded = new ReadOptions().setIterateUpperBound(bound);
-                RocksIterator notes = database.newIterator(handle(Family.NOTES), bounded)) {
-            notes.seek(prefix);
-            notes.status();
-            return notes.isValid() ? notes.key() : null;
+        try (Cursor notes = new Cursor(database, handle(Family.NOTES), prefix, end, true, null)) {
+            return notes.atFirst().isValid() ? notes.key() : null;
         }
     }
 

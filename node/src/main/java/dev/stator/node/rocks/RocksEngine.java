@@ -1,6 +1,7 @@
 package dev.stator.node.rocks;
 
 import dev.stator.node.kernel.StoreSettings.Durability;
+import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.BootCounter;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
@@ -23,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The storage engine of one node: one RocksDB, one group commit, one read pool, and a {@link Storage} per shard.
+ * The storage engine of one node: one RocksDB, one group commit, a pool for point reads and one for scans, and a {@link
+ * Storage} per shard.
  *
  * <p>The engine has threads for commits, syncs, reads and saved rings. It never blocks a loop: a loop looks in memory
  * and queues writes, and the engine reports results by tasks on that loop.
@@ -33,12 +35,16 @@ public final class RocksEngine implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RocksEngine.class);
     private static final long LOOP_WAIT_SECONDS = 10;
+    private static final int SCAN_THREADS = 4;
+    private static final int QUEUED_SCANS_MAX = 4096;
 
     private final DataDirectory directory;
     private final RocksDatabase database;
     private final GroupCommit groupCommit;
     private final CommitCounters counters;
     private final ReadPool readPool;
+    private final ReadPool scanPool;
+    private final IndexBuilder indexBuilder;
     private final SpaceReclaimer space;
     private final BlobFiles blobs;
     private final ExecutorService ringSaver;
@@ -61,6 +67,8 @@ public final class RocksEngine implements AutoCloseable {
         this.groupCommit = new GroupCommit(
                 commitLog, options.groupBytesMax(), options.bufferedSyncDelay().toNanos(), counters, onFatal);
         this.readPool = new ReadPool(options.readThreads(), options.queuedReadsMax());
+        this.scanPool = new ReadPool(SCAN_THREADS, QUEUED_SCANS_MAX);
+        this.indexBuilder = new IndexBuilder(database.index(), database.scans(), partitions());
         this.space = new SpaceReclaimer(database);
         this.blobs = new BlobFiles(database, options);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
@@ -175,6 +183,8 @@ public final class RocksEngine implements AutoCloseable {
         try {
             boolean isQuiet = closeStorages();
             readPool.close();
+            scanPool.close();
+            indexBuilder.close();
             groupCommit.close();
             space.close();
             blobs.close();
@@ -231,6 +241,26 @@ public final class RocksEngine implements AutoCloseable {
     public void disk(double usedShare) {
         space.disk(usedShare);
         blobs.disk(usedShare);
+        indexBuilder.disk(usedShare);
+    }
+
+    /** Begins to index the records that an older release has written, if there are any. */
+    public void buildIndexes(BackgroundBudget budget) {
+        indexBuilder.start(budget);
+    }
+
+    /** The share of the ring whose records are indexed, 0 to 1. Any thread. */
+    public double indexedShare() {
+        return database.index().builtShare();
+    }
+
+    int partitions() {
+        return directory.settings().partitions();
+    }
+
+    /** Scans have threads of their own, so that no user's read waits for one. */
+    boolean scan(Runnable scan) {
+        return scanPool.submit(scan);
     }
 
     BlobFiles blobs() {

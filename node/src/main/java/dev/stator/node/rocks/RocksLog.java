@@ -22,6 +22,12 @@ final class RocksLog implements CommitLog, AutoCloseable {
     /** Shorter than any {@link RecordKey}, so outside of all partitions. */
     private static final byte[] GROUPS_KEY = {0};
 
+    /**
+     * The number of groups has one more byte, which says that the group has kept the indexes. Releases without indexes
+     * ignore the byte, and leave it out when they write.
+     */
+    private static final int GROUPS_BYTES = Long.BYTES + 1;
+
     /** More groups than any store syncs in its lifetime. */
     private static final long GROUPS_MAX = 1L << 40;
 
@@ -30,12 +36,13 @@ final class RocksLog implements CommitLog, AutoCloseable {
 
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
+    private final RecordIndex index;
     private final SyncedMark mark;
     private final ManifestMark manifest;
     private final boolean buffersLog;
     private final WriteOptions writeOptions = new WriteOptions().setSync(false).setDisableWAL(false);
     private final WriteBatch batch = new WriteBatch();
-    private final byte[] groupsValue = new byte[Long.BYTES];
+    private final byte[] groupsValue = new byte[GROUPS_BYTES];
     private final long atStart;
     private final long marked;
     private volatile long groups; // applied since the creation of the store; written by the commit thread
@@ -49,6 +56,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
     RocksLog(
             RocksDB database,
             Map<Family, ColumnFamilyHandle> families,
+            RecordIndex index,
             SyncedMark mark,
             ManifestMark manifest,
             boolean buffersLog,
@@ -56,6 +64,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
             throws RocksDBException, IOException {
         this.database = database;
         this.families = families;
+        this.index = index;
         this.mark = mark;
         this.manifest = manifest;
         this.buffersLog = buffersLog;
@@ -64,9 +73,18 @@ final class RocksLog implements CommitLog, AutoCloseable {
         marked = mark.read();
         if (acceptsLoss) {
             skipGroups();
+        } else if (isUnindexed(database)) { // the index has begun anew, and a restart must not make it do so again
+            ByteBuffer.wrap(groupsValue).putLong(groups);
+            database.put(GROUPS_KEY, groupsValue);
         }
         atStart = groups;
         synced = groups; // RocksDB has written the replayed groups to tables
+    }
+
+    /** Has a release without indexes written the last group? */
+    static boolean isUnindexed(RocksDB database) throws RocksDBException {
+        byte @Nullable [] counted = database.get(GROUPS_KEY);
+        return counted != null && counted.length < GROUPS_BYTES;
     }
 
     /**
@@ -107,6 +125,12 @@ final class RocksLog implements CommitLog, AutoCloseable {
 
     @Override
     public void apply(List<ShardBatch> group) throws IOException {
+        synchronized (index) {
+            write(group);
+        }
+    }
+
+    private void write(List<ShardBatch> group) throws IOException {
         batch.clear();
         try {
             for (ShardBatch shard : group) {
@@ -131,6 +155,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
 
     private void add(QueuedWrite.Encoded change) throws RocksDBException {
         ColumnFamilyHandle family = Objects.requireNonNull(families.get(change.family()));
+        index.applying(change);
         byte[] value = change.value();
         byte[] end = change.end();
         if (end != null) {

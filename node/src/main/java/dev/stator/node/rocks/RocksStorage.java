@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Holder;
 import org.rocksdb.RocksDBException;
@@ -70,7 +72,7 @@ final class RocksStorage implements Storage {
 
     @Override
     public void read(Table table, Key key, Consumer<Lookup> then) {
-        readFromDisk(then, Lookup.Failed::new, () -> {
+        readFromDisk(engine::read, then, Lookup.Failed::new, () -> {
             try {
                 byte[] value = engine.database().get(Family.of(table), RecordKey.of(key));
                 return value == null ? ABSENT : decoded(value);
@@ -83,20 +85,38 @@ final class RocksStorage implements Storage {
 
     @Override
     public void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
-        readFromDisk(then, Scan.Failed::new, () -> engine.database().scan(Family.of(table), span, after, limit));
+        readFromDisk(engine::scan, then, Scan.Failed::new, () -> engine.database()
+                .scans()
+                .scan(Family.of(table), span, after, limit));
+    }
+
+    @Override
+    public void scanPrefix(Span span, Key prefix, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        readFromDisk(engine::scan, then, Scan.Failed::new, () -> engine.database()
+                .prefixes()
+                .page(span, prefix, after, limit));
+    }
+
+    @Override
+    public void readParts(Arc arc, Consumer<Leaves> then) {
+        readFromDisk(engine::scan, then, Leaves.Failed::new, () -> engine.database()
+                .scans()
+                .parts(arc));
     }
 
     @Override
     public void readLeaves(int partition, Consumer<Leaves> then) {
         readFromDisk(
+                engine::read,
                 then,
                 Leaves.Failed::new,
-                () -> new Leaves.Found(engine.database().leaves(partition)));
+                () -> new Leaves.Found(engine.database().scans().leaves(partition)));
     }
 
     @Override
     public void readNote(String name, Consumer<Note> then) {
         readFromDisk(
+                engine::read,
                 then,
                 Note.Failed::new,
                 () -> new Note.Found(Optional.ofNullable(engine.database().get(Family.NOTES, NoteKey.of(name)))));
@@ -107,12 +127,13 @@ final class RocksStorage implements Storage {
         T now() throws RocksDBException;
     }
 
-    private <T> void readFromDisk(Consumer<T> then, Function<String, T> failed, DiskRead<T> read) {
+    private <T> void readFromDisk(
+            Predicate<Runnable> pool, Consumer<T> then, Function<String, T> failed, DiskRead<T> read) {
         if (isClosed) {
             loop.run(() -> then.accept(failed.apply(RocksEngine.CLOSED)));
             return;
         }
-        boolean isQueued = engine.read(() -> {
+        boolean isQueued = pool.test(() -> {
             T answer;
             try {
                 answer = read.now();
@@ -172,7 +193,7 @@ final class RocksStorage implements Storage {
     }
 
     private QueuedWrite encoded(List<Change> batch, Progress progress) {
-        List<QueuedWrite.Encoded> changes = new ArrayList<>(batch.size());
+        List<QueuedWrite.Encoded> changes = new ArrayList<>(batch.size() + 2);
         for (Change change : batch) {
             if (change instanceof Change.DropPartition drop) {
                 Span span = drop.span();
@@ -184,8 +205,22 @@ final class RocksStorage implements Storage {
             } else {
                 changes.add(encoded(change));
             }
+            index(change, changes);
         }
         return new QueuedWrite(changes, progress);
+    }
+
+    private void index(Change change, List<QueuedWrite.Encoded> changes) {
+        if (change instanceof Change.Put put && put.table() == Table.RECORDS) {
+            changes.add(IndexKey.sumEntry(put.key(), put.record()));
+            if (put.mayBeNew()) {
+                changes.add(IndexKey.nameEntry(put.key(), engine.partitions()));
+            }
+        } else if (change instanceof Change.Drop drop && drop.table() == Table.RECORDS) {
+            changes.addAll(IndexKey.dropping(drop.key(), engine.partitions()));
+        } else if (change instanceof Change.DropPartition drop) {
+            changes.addAll(IndexKey.dropping(drop));
+        }
     }
 
     private QueuedWrite.Encoded encoded(Change change) {

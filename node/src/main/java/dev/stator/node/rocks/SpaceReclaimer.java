@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>The batch that drops a partition has a note with its span. The span is compacted soon, and the note deleted.
- *   <li>Loops count the deleted bytes in each of the {@value #STRETCHES} stretches of the ring, and in the hints. A note
- *       keeps the counts over restarts.
- *   <li>While the disk fills up, the stretch with the largest deleted share is compacted, if that is a fifth. So a freed
- *       byte costs about five rewritten ones at most. A node that refuses work takes a fiftieth too.
+ *   <li>Loops count the deleted bytes in each of the {@value #STRETCHES} stretches of the ring, and in the hints. A
+ *       note keeps the counts over restarts.
+ *   <li>While the disk fills up, the stretch with the largest deleted share is compacted, if that is a fifth. So a
+ *       freed byte costs about five rewritten ones at most. A node that refuses work takes a fiftieth too.
  *   <li>One stretch is compacted after another, since compaction writes what is left before it deletes the old tables.
  *   <li>After each, compaction rests for {@value #REST} times as long as it worked, unless the node refuses work.
  * </ol>

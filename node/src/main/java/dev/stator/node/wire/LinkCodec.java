@@ -22,6 +22,8 @@ final class LinkCodec {
     private static final int LEAVES = 18;
     private static final int TOMBSTONES = 19;
     private static final int CHUNK = 20;
+    private static final int PARTS = 21;
+    private static final int BACKLOG = 22;
     private static final int WELCOME = 32;
     private static final int OUTCOMES = 33;
     private static final int SUMS = 34;
@@ -46,12 +48,14 @@ final class LinkCodec {
         if (request instanceof LinkRequest.Hello) {
             var unused = frame.apply(HELLO);
         } else if (request instanceof LinkRequest.States states) {
-            PageCodec.writeRecords(states.records(), frame.apply(STATES));
+            PageCodec.writeRecords(states.records(), frame.apply(states.isBacklog() ? BACKLOG : STATES));
         } else if (request instanceof LinkRequest.Chunk chunk) {
             ByteSink sink = frame.apply(CHUNK).sized(chunk.key().bytes()).int64(chunk.digest());
             sink.varint(chunk.size()).varint(chunk.offset()).sized(chunk.bytes());
         } else if (request instanceof LinkRequest.Leaves leaves) {
             frame.apply(LEAVES).varint(leaves.partition());
+        } else if (request instanceof LinkRequest.Parts parts) {
+            TreeCodec.writeArc(parts.arc(), frame.apply(PARTS).varint(parts.partition()));
         } else if (request instanceof LinkRequest.Tombstones question) {
             ByteSink sink = frame.apply(TOMBSTONES).varint(question.partition()).int64(question.linkSet());
             TreeCodec.writeKeySums(question.keys(), sink.int8(TreeCodec.STEPS.indexOf(question.step())));
@@ -84,7 +88,7 @@ final class LinkCodec {
     static LinkRequest readRequest(int type, ByteSource source) {
         return switch (type) {
             case HELLO -> new LinkRequest.Hello();
-            case STATES -> new LinkRequest.States(PageCodec.readRecords(source));
+            case STATES, BACKLOG -> new LinkRequest.States(PageCodec.readRecords(source), type == BACKLOG);
             case CHUNK ->
                 new LinkRequest.Chunk(
                         MessageCodec.readKey(source),
@@ -93,6 +97,7 @@ final class LinkCodec {
                         source.count(STATE_BYTES_MAX),
                         source.sized(STATE_BYTES_MAX));
             case LEAVES -> new LinkRequest.Leaves(TreeCodec.readPartition(source));
+            case PARTS -> new LinkRequest.Parts(TreeCodec.readPartition(source), TreeCodec.readArc(source));
             case TOMBSTONES ->
                 new LinkRequest.Tombstones(
                         TreeCodec.readPartition(source),

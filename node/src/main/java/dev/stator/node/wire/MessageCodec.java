@@ -36,7 +36,7 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 2;
+    static final int LEVEL = 3;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -52,6 +52,8 @@ public final class MessageCodec {
     private static final int COMPARE_PAST = 27;
     private static final int PAGE_REQUEST = 28;
     private static final int KEYS_REQUEST = 29;
+    private static final int COMPARE_PARTS = 30;
+    private static final int KEYS_OF_ARC = 31;
     private static final int LINKED_TOMBSTONES = 23;
     private static final int STATE = 32;
     private static final int SAME = 33;
@@ -92,6 +94,7 @@ public final class MessageCodec {
             Map.entry(RingMessage.Pull.class, PULL),
             Map.entry(RingMessage.Push.class, PUSH),
             Map.entry(TreeRequest.CompareLeaves.class, COMPARE_LEAVES),
+            Map.entry(TreeRequest.CompareParts.class, COMPARE_PARTS),
             Map.entry(TreeRequest.CompareKeys.class, COMPARE_KEYS),
             Map.entry(TreeRequest.CompareTombstones.class, COMPARE_TOMBSTONES),
             Map.entry(TreeRequest.ComparePast.class, COMPARE_PAST),
@@ -122,6 +125,8 @@ public final class MessageCodec {
     static int typeOf(Message message) {
         if (message instanceof TreeRequest.CompareTombstones tombstones && tombstones.linkSet() != 0) {
             return LINKED_TOMBSTONES;
+        } else if (hasArc(message)) {
+            return KEYS_OF_ARC;
         }
         Integer type = TYPES.getOrDefault(message.getClass(), GossipCodec.TYPES.get(message.getClass()));
         if (type == null) {
@@ -132,10 +137,17 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
+        if (message instanceof TreeRequest.CompareParts || hasArc(message)) {
+            return 3;
+        }
         if (message instanceof Request.Confirm || message instanceof Request.Forward forward && hasWaited(forward)) {
             return 2;
         }
         return message instanceof KeysRequest ? 1 : 0;
+    }
+
+    private static boolean hasArc(Message message) {
+        return message instanceof TreeRequest.CompareKeys keys && keys.arc().isPresent();
     }
 
     /** A short wait at the sender is left out, so that older releases read the usual forwarded write. */
@@ -251,12 +263,15 @@ public final class MessageCodec {
 
     private static Message readRequest(int type, ByteSource source) {
         RequestId id = readId(source);
-        if (type >= LINKED_TOMBSTONES && type <= KEYS_REQUEST) {
+        if (type >= LINKED_TOMBSTONES && type <= KEYS_OF_ARC) {
             Fence fence = readFence(source);
             int partition = TreeCodec.readPartition(source);
             return switch (type) {
                 case COMPARE_LEAVES -> new TreeRequest.CompareLeaves(id, fence, partition, TreeCodec.readSum(source));
-                case COMPARE_KEYS -> TreeCodec.readCompareKeys(id, fence, partition, source);
+                case COMPARE_PARTS ->
+                    new TreeRequest.CompareParts(id, fence, partition, TreeCodec.readArc(source), source.flag());
+                case COMPARE_KEYS, KEYS_OF_ARC ->
+                    TreeCodec.readCompareKeys(id, fence, partition, type == KEYS_OF_ARC, source);
                 case COMPARE_TOMBSTONES, LINKED_TOMBSTONES ->
                     TreeCodec.readCompareTombstones(id, fence, partition, type == LINKED_TOMBSTONES, source);
                 case COMPARE_PAST -> TreeCodec.readComparePast(id, fence, partition, source);

@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.PurgeStep;
 import dev.stator.node.message.Reply;
@@ -29,10 +30,13 @@ final class TreeCodec {
     static void writeRequest(TreeRequest request, ByteSink sink) {
         if (request instanceof TreeRequest.CompareLeaves leaves) {
             writeSum(leaves.root(), sink);
+        } else if (request instanceof TreeRequest.CompareParts parts) {
+            writeArc(parts.arc(), sink).flag(parts.isSynced());
         } else if (request instanceof TreeRequest.CompareKeys stretch) {
             sink.varint(stretch.leaf()).flag(stretch.reachesEnd());
             writeKey(stretch.after(), sink);
             writeKeySums(stretch.keys(), sink);
+            stretch.arc().ifPresent(arc -> writeArc(arc, sink));
         } else if (request instanceof TreeRequest.CompareTombstones tombstones) {
             writeKeySums(tombstones.keys(), sink);
             if (tombstones.linkSet() != 0) { // a store has links only when all of its nodes read this
@@ -47,12 +51,21 @@ final class TreeCodec {
         }
     }
 
-    static TreeRequest readCompareKeys(RequestId id, Fence fence, int partition, ByteSource source) {
+    static TreeRequest readCompareKeys(RequestId id, Fence fence, int partition, boolean hasArc, ByteSource source) {
         int leaf = source.count(LeafId.PER_PARTITION - 1);
         boolean reachesEnd = source.flag();
         Optional<Key> after = readOptionalKey(source);
         List<TreeRequest.KeySum> keys = readKeySums(TreeRequest.CompareKeys.KEYS_MAX, source);
-        return new TreeRequest.CompareKeys(id, fence, partition, leaf, after, keys, reachesEnd);
+        Optional<Arc> arc = hasArc ? Optional.of(readArc(source)) : Optional.empty();
+        return new TreeRequest.CompareKeys(id, fence, partition, leaf, arc, after, keys, reachesEnd);
+    }
+
+    static ByteSink writeArc(Arc arc, ByteSink sink) {
+        return sink.int64(arc.first()).varint(arc.bits());
+    }
+
+    static Arc readArc(ByteSource source) {
+        return new Arc(source.int64(), source.count(Arc.BITS_MAX));
     }
 
     static TreeRequest readCompareTombstones(

@@ -2,6 +2,8 @@ package dev.stator.node.antientropy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.compare.Sums;
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
@@ -36,7 +38,8 @@ class TreeComparisonTest {
                 Map.of(1, new LeafSum(1, 1), 2, LeafSum.ZERO, 5, LeafSum.UNKNOWN, 9, new LeafSum(2, 2));
         Map<Integer, LeafSum> theirs = Map.of(1, new LeafSum(1, 1), 5, LeafSum.UNKNOWN, 7, new LeafSum(3, 3));
 
-        assertThat(TreeComparison.differingLeaves(mine, theirs)).containsExactly(5, 7, 9);
+        assertThat(new Sums(Arc.of(0, 1), Arc.PARTS, mine, theirs).differing(false).stream())
+                .containsExactly(5, 7, 9);
         assertThat(TreeComparison.root(mine)).isEqualTo(LeafSum.UNKNOWN);
         assertThat(TreeComparison.root(Map.of(3, new LeafSum(1, -1), 4, new LeafSum(1, 2))))
                 .isEqualTo(new LeafSum(3, 1));
@@ -80,7 +83,14 @@ class TreeComparisonTest {
         do {
             Storage.Scan.Page asking = page(mine, leaf, after, random);
             TreeRequest.CompareKeys question = new TreeRequest.CompareKeys(
-                    ID, new Fence(1, 1), 0, leaf.leaf(), after, TreeComparison.sums(asking.entries()), asking.isLast());
+                    ID,
+                    new Fence(1, 1),
+                    0,
+                    leaf.leaf(),
+                    Optional.empty(),
+                    after,
+                    TreeComparison.sums(asking.entries()),
+                    asking.isLast());
             Reply.Differences answer = TreeComparison.differences(ID, question, page(theirs, leaf, after, random));
             named.addAll(answer.keys());
             after = answer.upTo();
@@ -108,6 +118,7 @@ class TreeComparisonTest {
                 new Fence(1, 1),
                 0,
                 LeafId.of(key, 1).leaf(),
+                Optional.empty(),
                 Optional.empty(),
                 List.of(new TreeRequest.KeySum(key, new LeafSum(1, 1))),
                 true);

@@ -4,6 +4,7 @@ import dev.stator.node.AdaptiveBudget;
 import dev.stator.node.SharedBudget;
 import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.handoff.HintBook;
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
@@ -621,6 +622,11 @@ public final class Story {
         @Override
         public void readLeaves(int partition, Consumer<Leaves> then) {
             ready.add(() -> then.accept(new Leaves.Found(disk.leaves(partition))));
+        }
+
+        @Override
+        public void readParts(Arc arc, Consumer<Leaves> then) {
+            ready.add(() -> then.accept(new Leaves.Found(disk.parts(arc))));
         }
 
         @Override

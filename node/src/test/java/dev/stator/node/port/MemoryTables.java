@@ -1,5 +1,6 @@
 package dev.stator.node.port;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -112,6 +113,20 @@ public final class MemoryTables {
 
     public Map<Integer, LeafSum> leaves(int partition) {
         return new TreeMap<>(leaves.getOrDefault(partition, Map.of()));
+    }
+
+    /** The sums of the parts of an arc, as {@link Storage#readParts} gives them. */
+    public Map<Integer, LeafSum> parts(Arc arc) {
+        Map<Integer, LeafSum> sums = new TreeMap<>();
+        Span span = Span.of(arc);
+        table(Table.RECORDS).forEach((key, record) -> {
+            if (span.contains(key)) {
+                sums.merge(arc.partOf(key.position()), LeafSum.of(key, record), LeafSum::plus);
+            }
+        });
+        sums.replaceAll((part, sum) -> new LeafSum(0, sum.low()));
+        sums.values().removeIf(LeafSum.ZERO::equals);
+        return sums;
     }
 
     /** Describes each leaf that is not the sum over the records of its arc. */

@@ -1,5 +1,6 @@
 package dev.stator.node.record;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.MemoryTables;
 import dev.stator.node.port.Span;
@@ -93,6 +94,11 @@ final class ManualStorage implements Storage {
     public void readLeaves(int partition, Consumer<Leaves> then) {
         pendingReads.add(
                 () -> then.accept(fails ? new Leaves.Failed("told to") : new Leaves.Found(disk.leaves(partition))));
+    }
+
+    @Override
+    public void readParts(Arc arc, Consumer<Leaves> then) {
+        pendingReads.add(() -> then.accept(new Leaves.Found(disk.parts(arc))));
     }
 
     @Override

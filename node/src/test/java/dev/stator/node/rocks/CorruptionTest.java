@@ -33,7 +33,7 @@ class CorruptionTest {
     void damagedBlockOfATableIsAFailedReadAndNeverAbsent(@TempDir Path path) throws IOException {
         writeRecords(path);
         open(path, shard -> {}); // replays the log into a table
-        Path table = newest(path, ".sst");
+        Path table = tableOfRecords(path);
         for (long at = Files.size(table) / 4; at < Files.size(table) / 2; at += 512) {
             flipBit(table, at);
         }
@@ -217,6 +217,14 @@ class CorruptionTest {
         try (DataDirectory directory = DataDirectory.open(path, TestRecords.SETTINGS);
                 RocksEngine engine = RocksEngine.open(directory, TestRecords.OPTIONS, fatal -> {})) {
             test.accept(engine);
+        }
+    }
+
+    private static Path tableOfRecords(Path path) throws IOException {
+        try (Stream<Path> files = Files.list(path.resolve("db"))) {
+            return files.filter(file -> file.toString().endsWith(".sst"))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
         }
     }
 

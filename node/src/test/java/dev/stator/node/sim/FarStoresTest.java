@@ -83,7 +83,8 @@ class FarStoresTest extends LinkStories {
         regions.run(1);
         List<Key> keys =
                 IntStream.range(0, 3_000).mapToObj(i -> Key.of("k" + i)).toList();
-        keys.forEach(key -> put(us, key, "v"));
+        String value = "v".repeat(16 << 10);
+        keys.forEach(key -> put(us, key, value));
 
         regions.pause(us, eu, false);
         for (int i = 0; i < 20; i++) {
@@ -94,7 +95,7 @@ class FarStoresTest extends LinkStories {
         assertThat(keys.stream().filter(key -> !values(eu, key).isEmpty()).count())
                 .isBetween(500L, 2_000L);
         regions.run(10);
-        assertThat(keys).allMatch(key -> values(eu, key).equals(List.of("v")));
+        assertThat(keys).allMatch(key -> values(eu, key).equals(List.of(value)));
     }
 
     @Test

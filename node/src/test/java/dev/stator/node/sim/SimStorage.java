@@ -1,5 +1,6 @@
 package dev.stator.node.sim;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.MemoryTables;
 import dev.stator.node.port.Span;
@@ -83,6 +84,18 @@ final class SimStorage implements Storage {
                 () -> disk.isUnreadable()
                         ? new Leaves.Failed(BAD_SECTOR)
                         : new Leaves.Found(disk.applied().leaves(partition)));
+    }
+
+    @Override
+    public void readParts(Arc arc, Consumer<Leaves> then) {
+        inReadPool(then, () -> {
+            if (disk.isUnreadable()) {
+                return new Leaves.Failed(BAD_SECTOR);
+            }
+            return disk.isAnyDamaged()
+                    ? Leaves.Found.UNKNOWN
+                    : new Leaves.Found(disk.applied().parts(arc));
+        });
     }
 
     @Override

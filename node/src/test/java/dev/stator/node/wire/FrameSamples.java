@@ -2,6 +2,7 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
@@ -138,7 +139,12 @@ final class FrameSamples {
 
     private void partitions() {
         add(new TreeRequest.CompareLeaves(ID, FENCE, 400, SUM));
-        add(new TreeRequest.CompareKeys(ID, FENCE, 400, 41, Optional.of(OTHER_KEY), SUMS, true));
+        add(new TreeRequest.CompareKeys(ID, FENCE, 400, 41, Optional.empty(), Optional.of(OTHER_KEY), SUMS, true));
+        add(
+                "arc",
+                new TreeRequest.CompareKeys(
+                        ID, FENCE, 400, 41, Optional.of(Arc.of(402, 512)), Optional.of(OTHER_KEY), SUMS, true));
+        add(new TreeRequest.CompareParts(ID, FENCE, 400, Arc.of(401, 512), true));
         add(new TreeRequest.ComparePast(ID, FENCE, 400, KEY, SUM, STATE.known(), true));
         add(new TreeRequest.CompareTombstones(ID, FENCE, 400, 0, PurgeStep.COMPARE, SUMS));
         addEach(PurgeStep.values(), step -> new TreeRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
@@ -179,7 +185,9 @@ final class FrameSamples {
     private void links() {
         add(new LinkRequest.Hello());
         add(new LinkRequest.States(RECORDS));
+        add("backlog", new LinkRequest.States(RECORDS, true));
         add(new LinkRequest.Leaves(400));
+        add(new LinkRequest.Parts(400, Arc.of(401, 512)));
         addEach(PurgeStep.values(), step -> new LinkRequest.Tombstones(400, -401, step, SUMS));
         add(new LinkReply.Welcome(
                 new LinkProfile(512, false, 400, true, false, 1_800_000_000_002L), LinkDetails.UNKNOWN));

@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.message.Arc;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
@@ -112,11 +113,13 @@ final class RandomMessages {
                 () -> new TreeRequest.ComparePast(
                         id(), fence(), random.nextInt(1 << 20), key(), sum(), state().known(), random.nextBoolean()),
                 () -> new TreeRequest.CompareLeaves(id(), fence(), random.nextInt(1 << 20), sum()),
+                () -> new TreeRequest.CompareParts(id(), fence(), random.nextInt(1 << 20), arc(), random.nextBoolean()),
                 () -> new TreeRequest.CompareKeys(
                         id(),
                         fence(),
                         random.nextInt(1 << 20),
                         random.nextInt(128),
+                        random.nextBoolean() ? Optional.empty() : Optional.of(arc()),
                         random.nextBoolean() ? Optional.empty() : Optional.of(key()),
                         List.of(new TreeRequest.KeySum(key(), sum()), new TreeRequest.KeySum(key(), sum())),
                         random.nextBoolean()),
@@ -296,5 +299,9 @@ final class RandomMessages {
 
     private <T> T oneOf(T[] values) {
         return values[random.nextInt(values.length)];
+    }
+
+    private Arc arc() {
+        return Arc.of(random.nextInt(1 << 20), 1 << 20);
     }
 }

@@ -32,7 +32,7 @@ final class LinkMutants {
                     .in("link/LinkDecision", "return other.sweep() < store.sweep() - 1;", "return false;"),
             breaking("rule 26: each owner compares", "linked stores never compare")
                     .foundBy(1)
-                    .in("link/Arcs", "result.differing.andNot(result.emptyHere);", "result.differing.clear();"));
+                    .in("compare/Sums", "!(isOneWay && isEmptyHere(part))", "!isOneWay"));
 
     private LinkMutants() {}
 }

@@ -1,0 +1,78 @@
+package dev.stator.node.rocks;
+
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
+
+/**
+ * An iterator over the keys of one family between two bounds, of which the upper one is excluded. Without bounds
+ * RocksDB would read over all deleted entries behind the last key.
+ */
+final class Cursor implements AutoCloseable {
+    private final Slice first;
+    private final Slice end;
+    private final ReadOptions options;
+    private final RocksIterator iterator;
+
+    /** @param fillsCache false for long scans, which would evict the blocks that users read */
+    Cursor(
+            RocksDB database,
+            ColumnFamilyHandle family,
+            byte[] from,
+            byte[] to,
+            boolean fillsCache,
+            @Nullable Snapshot snapshot) {
+        first = new Slice(from);
+        end = new Slice(to);
+        options = new ReadOptions()
+                .setFillCache(fillsCache)
+                .setIterateLowerBound(first)
+                .setIterateUpperBound(end)
+                .setSnapshot(snapshot);
+        iterator = database.newIterator(family, options);
+    }
+
+    Cursor atFirst() {
+        iterator.seekToFirst();
+        return this;
+    }
+
+    Cursor atLast() {
+        iterator.seekToLast();
+        return this;
+    }
+
+    /** Throws if a broken block, and not the bound, has ended the iteration. */
+    boolean isValid() throws RocksDBException {
+        if (iterator.isValid()) {
+            return true;
+        }
+        iterator.status();
+        return false;
+    }
+
+    void next() {
+        iterator.next();
+    }
+
+    byte[] key() {
+        return iterator.key();
+    }
+
+    byte[] value() {
+        return iterator.value();
+    }
+
+    @Override
+    public void close() {
+        iterator.close();
+        options.close();
+        end.close();
+        first.close();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.stator.node.rocks;
+
+import dev.stator.node.port.BackgroundBudget;
+import dev.stator.node.port.Span;
+import dev.stator.node.port.Storage;
+import dev.stator.ring.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Indexes the records that an older release has written, on a thread of its own and within the node's background
+ * budget. It waits while the disk is almost full. Until it has passed a partition, comparisons and lists scan there.
+ */
+final class IndexBuilder {
+    private static final Logger log = LoggerFactory.getLogger(IndexBuilder.class);
+    private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);
+    private static final double USED_SHARE_MAX = 0.9;
+    private static final long FULL_PAUSE_MILLIS = 5_000;
+    private static final long FAILED_PAUSE_MILLIS = 60_000;
+
+    private final RecordIndex index;
+    private final RecordScans scans;
+    private final int partitions;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private @Nullable Key after;
+    private @Nullable Thread thread;
+    private long pageBytes;
+    private volatile double usedShare;
+
+    IndexBuilder(RecordIndex index, RecordScans scans, int partitions) {
+        this.index = index;
+        this.scans = scans;
+        this.partitions = partitions;
+    }
+
+    synchronized void start(BackgroundBudget budget) {
+        if (index.missingFrom().isPresent()) {
+            thread = Worker.daemons("rocks-index").newThread(() -> build(budget));
+            thread.start();
+        }
+    }
+
+    /** Any thread. */
+    void disk(double share) {
+        usedShare = share;
+    }
+
+    private void build(BackgroundBudget budget) {
+        log.info("the indexes of the records are built donePercent={}", (int) (100 * index.builtShare()));
+        try {
+            long pauseMillis = 0;
+            while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+                if (index.missingFrom().isEmpty()) {
+                    log.info("the indexes of the records are complete");
+                    return;
+                }
+                pauseMillis = usedShare >= USED_SHARE_MAX ? FULL_PAUSE_MILLIS : pauseAfterPage(budget);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long pauseAfterPage(BackgroundBudget budget) {
+        try {
+            addPage();
+            return budget.spend(pageBytes);
+        } catch (RocksDBException e) {
+            log.warn(
+                    "the indexes of the records cannot be built further, and scans take their place: {}",
+                    e.getMessage());
+            return FAILED_PAUSE_MILLIS;
+        }
+    }
+
+    /** Indexes the next records. An unreadable one gets no sum, so the parts of its leaf are unknown. */
+    void addPage() throws RocksDBException {
+        index.beginPage();
+        try {
+            Span rest = new Span(index.missingFrom().orElseThrow(), -1);
+            Storage.Scan.Page page = scans.scan(Family.RECORDS, rest, after, PAGE);
+            List<QueuedWrite.Encoded> entries = new ArrayList<>();
+
+            for (Storage.Entry entry : page.entries()) {
+                entries.add(IndexKey.nameEntry(entry.key(), partitions));
+                if (entry.record() instanceof Storage.Lookup.Found found) {
+                    entries.add(IndexKey.sumEntry(entry.key(), found.record()));
+                }
+            }
+            pageBytes = Math.max(page.valueBytes(), page.entries().size() * (long) PAGE.bytesMax() / PAGE.entriesMax());
+            Key last = page.isLast()
+                    ? null
+                    : page.entries().get(page.entries().size() - 1).key();
+            if (index.addPage(entries, last == null ? OptionalLong.empty() : OptionalLong.of(last.position()))) {
+                after = last;
+            }
+        } finally {
+            index.endPage();
+        }
+    }
+
+    synchronized void close() throws InterruptedException {
+        closing.countDown();
+        if (thread != null) {
+            thread.join();
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package dev.stator.node.rocks;
+
+import dev.stator.node.port.Span;
+import dev.stator.node.port.Storage;
+import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Range;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+
+/**
+ * Reads one page of the records with a prefix, in the order of the ring ({@link Storage#scanPrefix}):
+ *
+ * <ol>
+ *   <li>The index gives all keys of a partition that have the prefix. The first ones by position are read.
+ *   <li>A partition is scanned instead if many of its keys match, or if it is not indexed yet.
+ *   <li>After {@value #PARTITIONS_MAX} partitions the page ends with their last record, so that the list moves on.
+ * </ol>
+ *
+ * Any thread; blocks.
+ */
+final class PrefixScan {
+    private static final int PARTITIONS_MAX = 32;
+    /** Each page reads all matches of its partition in the index. Below this size that is always cheap. */
+    private static final long FEW_MATCHES_BYTES = 64 << 10;
+
+    private static final long MATCHES_BYTES_MAX = 2 << 20;
+    /** Where more than one key in so many matches, a scan is cheaper. */
+    private static final int KEYS_PER_MATCH = 8;
+
+    private final RocksDB database;
+    private final ColumnFamilyHandle records;
+    private final ColumnFamilyHandle notes;
+    private final RecordIndex index;
+    private final RecordScans scans;
+    private final int partitions;
+
+    PrefixScan(
+            RocksDB database,
+            Map<Family, ColumnFamilyHandle> families,
+            RecordIndex index,
+            RecordScans scans,
+            int partitions) {
+        this.database = database;
+        this.records = Objects.requireNonNull(families.get(Family.RECORDS));
+        this.notes = Objects.requireNonNull(families.get(Family.NOTES));
+        this.index = index;
+        this.scans = scans;
+        this.partitions = partitions;
+    }
+
+    /** @param span whole partitions */
+    Storage.Scan.Page page(Span span, Key prefix, @Nullable Key after, Storage.PageLimit limit)
+            throws RocksDBException {
+        try {
+            return byIndex(span, prefix, after, limit);
+        } catch (RocksDBException e) { // the damage may be in the index alone
+            return scans.scan(Family.RECORDS, span, after, limit);
+        }
+    }
+
+    private Storage.Scan.Page byIndex(Span span, Key prefix, @Nullable Key after, Storage.PageLimit limit)
+            throws RocksDBException {
+        int first = Math.max(partitionAt(span.first()), after == null ? 0 : after.partition(partitions));
+        List<Storage.Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        for (int partition = first; partition <= partitionAt(span.last()); partition++) {
+            Span one = Span.of(partition, partitions);
+            if (!index.isCompleteUpTo(one.last()) || hasManyMatches(partition, prefix)) {
+                return entries.isEmpty()
+                        ? scans.scan(Family.RECORDS, new Span(one.first(), span.last()), after, limit)
+                        : new Storage.Scan.Page(entries, false);
+            }
+            for (Key key : firstMatches(partition, prefix, after, limit.entriesMax() + 1)) {
+                if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
+                    return new Storage.Scan.Page(entries, false);
+                }
+                bytes += read(key, entries);
+            }
+            if (partition - first >= PARTITIONS_MAX - 1 && one.last() != span.last() && endAt(one, entries)) {
+                return new Storage.Scan.Page(entries, false);
+            }
+        }
+        return new Storage.Scan.Page(entries, true);
+    }
+
+    private int partitionAt(long position) {
+        return partitions == 1 ? 0 : (int) (position >>> (Long.SIZE - Integer.numberOfTrailingZeros(partitions)));
+    }
+
+    private boolean hasManyMatches(int partition, Key prefix) {
+        long matches =
+                bytesOf(IndexKey.name(partition, prefix.bytes()), IndexKey.afterNames(partition, prefix.bytes()));
+        return matches > MATCHES_BYTES_MAX
+                || matches > FEW_MATCHES_BYTES
+                        && matches * KEYS_PER_MATCH
+                                > bytesOf(IndexKey.firstName(partition), IndexKey.firstName(partition + 1));
+    }
+
+    private long bytesOf(byte[] from, byte[] to) {
+        try (Slice first = new Slice(from);
+                Slice end = new Slice(to)) {
+            return database.getApproximateSizes(
+                            notes,
+                            List.of(new Range(first, end)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        }
+    }
+
+    private NavigableSet<Key> firstMatches(int partition, Key prefix, @Nullable Key after, int count)
+            throws RocksDBException {
+        NavigableSet<Key> first = new TreeSet<>(Storage.SCAN_ORDER);
+        byte[] from = IndexKey.name(partition, prefix.bytes());
+        try (Cursor names =
+                new Cursor(database, notes, from, IndexKey.afterNames(partition, prefix.bytes()), true, null)) {
+            for (names.atFirst(); names.isValid(); names.next()) {
+                Key key = IndexKey.keyOf(names.key());
+                if ((after == null || Storage.SCAN_ORDER.compare(key, after) > 0)
+                        && first.add(key)
+                        && first.size() > count) {
+                    first.pollLast();
+                }
+            }
+        }
+        return first;
+    }
+
+    /** Adds the key's record and returns its size. A key that was purged a moment ago is added as absent. */
+    private long read(Key key, List<Storage.Entry> entries) throws RocksDBException {
+        byte @Nullable [] value = database.get(records, RecordKey.of(key));
+        entries.add(new Storage.Entry(
+                key, value == null ? new Storage.Lookup.Found(StoredRecord.ABSENT) : RocksStorage.decoded(value)));
+        return value == null ? 0 : value.length;
+    }
+
+    /** Ends the page with the last record of the partition. Returns false if the page is still empty. */
+    private boolean endAt(Span partition, List<Storage.Entry> entries) throws RocksDBException {
+        try (Cursor all = new Cursor(
+                database,
+                records,
+                RecordKey.before(partition.first()),
+                RecordKey.after(partition.last()),
+                false,
+                null)) {
+            Key last = all.atLast().isValid() ? RecordKey.read(all.key()) : null;
+            if (last != null
+                    && (entries.isEmpty()
+                            || Storage.SCAN_ORDER.compare(
+                                            last,
+                                            entries.get(entries.size() - 1).key())
+                                    > 0)) {
+                entries.add(new Storage.Entry(last, RocksStorage.decoded(all.value())));
+            }
+        }
+        return !entries.isEmpty();
+    }
+}

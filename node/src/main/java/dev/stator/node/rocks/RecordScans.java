@@ -1,0 +1,134 @@
+package dev.stator.node.rocks;
+
+import dev.stator.node.message.Arc;
+import dev.stator.node.port.Change.LeafId;
+import dev.stator.node.port.Span;
+import dev.stator.node.port.Storage;
+import dev.stator.node.version.LeafSum;
+import dev.stator.ring.Key;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
+
+/** Reads ranges of records, leaves and sums. Any thread; blocks. */
+final class RecordScans {
+    private final RocksDB database;
+    private final Map<Family, ColumnFamilyHandle> families;
+    private final RecordIndex index;
+
+    private final int leafBits;
+
+    RecordScans(RocksDB database, Map<Family, ColumnFamilyHandle> families, RecordIndex index, int partitions) {
+        this.database = database;
+        this.families = families;
+        this.index = index;
+
+        this.leafBits = Integer.numberOfTrailingZeros(partitions * LeafId.PER_PARTITION);
+    }
+
+    /** One page of a table's records. Only spans within a leaf use the cache: a repair reads their keys again. */
+    Storage.Scan.Page scan(Family family, Span span, @Nullable Key after, Storage.PageLimit limit)
+            throws RocksDBException {
+        byte[] from = RecordKey.before(span.first());
+        byte[] to = RecordKey.after(span.last());
+        if (after != null && Long.compareUnsigned(after.position(), span.first()) >= 0) {
+            byte[] skipped = RecordKey.of(after);
+            from = Arrays.copyOf(skipped, skipped.length + 1);
+        }
+        List<Storage.Entry> entries = new ArrayList<>();
+        if (Arrays.compareUnsigned(from, to) >= 0) {
+            return new Storage.Scan.Page(entries, true);
+        }
+        boolean isWithinLeaf = Long.compareUnsigned(span.last() - span.first(), -1L >>> leafBits) < 0;
+        long bytes = 0;
+        try (Cursor records = cursor(family, from, to, isWithinLeaf, null)) {
+            for (records.atFirst(); records.isValid(); records.next()) {
+                if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
+                    return new Storage.Scan.Page(entries, false);
+                }
+                byte[] encoded = records.key();
+                Key key = RecordKey.read(encoded);
+                if (key != null) {
+                    byte[] value = records.value();
+                    bytes += (long) encoded.length + value.length;
+                    entries.add(new Storage.Entry(key, RocksStorage.decoded(value)));
+                }
+            }
+        }
+        return new Storage.Scan.Page(entries, true);
+    }
+
+    Map<Integer, LeafSum> leaves(int partition) throws RocksDBException {
+        Map<Integer, LeafSum> sums = new TreeMap<>();
+        try (Cursor leaves =
+                cursor(Family.LEAVES, LeafKey.first(partition), LeafKey.first(partition + 1), false, null)) {
+            for (leaves.atFirst(); leaves.isValid(); leaves.next()) {
+                sums.put(LeafKey.read(leaves.key()).leaf(), LeafKey.decoded(leaves.value()));
+            }
+        }
+        return sums;
+    }
+
+    /**
+     * See {@link Storage#readParts}. The parts of whole leaves count only if they add up to these leaves. They do not
+     * if a record was unreadable, or if two keys have one position.
+     */
+    Storage.Leaves.Found parts(Arc arc) throws RocksDBException {
+        if (!index.isCompleteUpTo(arc.last())) {
+            return Storage.Leaves.Found.UNKNOWN;
+        }
+        long[] sums = new long[Arc.PARTS];
+        Snapshot snapshot = database.getSnapshot();
+        try (Cursor entries =
+                cursor(Family.NOTES, IndexKey.sum(arc.first()), IndexKey.afterSum(arc.last()), true, snapshot)) {
+            for (entries.atFirst(); entries.isValid(); entries.next()) {
+                sums[arc.partOf(IndexKey.positionOf(entries.key()))] +=
+                        ByteBuffer.wrap(entries.value()).getLong();
+            }
+            if (arc.bits() <= leafBits && !addUpToLeaves(sums, arc, snapshot)) {
+                return Storage.Leaves.Found.UNKNOWN;
+            }
+        } finally {
+            database.releaseSnapshot(snapshot);
+        }
+        Map<Integer, LeafSum> parts = new TreeMap<>();
+        for (int part = 0; part < sums.length; part++) {
+            if (sums[part] != 0) {
+                parts.put(part, new LeafSum(0, sums[part]));
+            }
+        }
+        return new Storage.Leaves.Found(parts);
+    }
+
+    private boolean addUpToLeaves(long[] sums, Arc arc, Snapshot snapshot) throws RocksDBException {
+        long rest = Arrays.stream(sums).sum();
+        int first = (int) (arc.first() >>> (Long.SIZE - leafBits));
+        try (ReadOptions options = new ReadOptions()) {
+            options.setSnapshot(snapshot);
+            for (int leaf = first; leaf < first + (1 << (leafBits - arc.bits())); leaf++) {
+                LeafId id = new LeafId(leaf / LeafId.PER_PARTITION, leaf % LeafId.PER_PARTITION);
+                byte @Nullable [] sum = database.get(handle(Family.LEAVES), options, LeafKey.of(id));
+                rest -= sum == null ? 0 : LeafKey.decoded(sum).low();
+            }
+        }
+        return rest == 0;
+    }
+
+    private Cursor cursor(Family family, byte[] from, byte[] to, boolean fillsCache, @Nullable Snapshot snapshot) {
+        return new Cursor(database, handle(family), from, to, fillsCache, snapshot);
+    }
+
+    private ColumnFamilyHandle handle(Family family) {
+        return Objects.requireNonNull(families.get(family));
+    }
+}

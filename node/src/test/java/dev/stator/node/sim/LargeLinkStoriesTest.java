@@ -1,0 +1,71 @@
+package dev.stator.node.sim;
+
+import static dev.stator.node.sim.Scheduler.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.node.message.Message;
+import dev.stator.node.message.Request;
+import dev.stator.ring.Key;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What it costs a link to catch up among many keys (PROTOCOL rule 26). */
+class LargeLinkStoriesTest extends LinkStories {
+    private static final int KEYS = 1_500;
+    private static final int MISSED = 10;
+    private static final String VALUE = "v".repeat(100);
+
+    private final Cluster eu = store("eu", 1);
+    private int arrived;
+
+    @Test
+    void ownersShareAFillAndThenSendOnlyWhatTheOtherStoreHasMissed() {
+        IntStream.range(0, KEYS).forEach(i -> put(eu, key(i), VALUE));
+        Cluster us = store("us", 4);
+        awaitInStep(us);
+        assertThat(IntStream.range(0, KEYS)).allMatch(i -> values(us, key(i)).equals(List.of(VALUE)));
+        assertThat(regions.way(eu, us).valueBytes).isLessThan(2L * KEYS * VALUE.length());
+
+        missWrites(us);
+        us.history().add(new Checker() {
+            @Override
+            public void onQueue(SimNode from, Message message) {
+                arrived += message instanceof Request.Write ? 1 : 0;
+            }
+        });
+        awaitInStep(us);
+
+        assertThat(IntStream.range(0, MISSED)).allMatch(i -> values(us, key(i)).equals(List.of("new" + i)));
+        assertThat(arrived)
+                .as("copies sent to owners, where a leaf has 12 keys")
+                .isLessThan(20 * MISSED);
+    }
+
+    /** The nodes restart, so that no queue remembers the keys. */
+    private void missWrites(Cluster us) {
+        regions.way(eu, us).cutUntil = eu.now() + 20 * SECONDS;
+        IntStream.range(0, MISSED).forEach(i -> put(eu, key(i), "new" + i));
+        regions.run(1);
+        eu.nodes().forEach(node -> node.crash(false));
+        eu.nodes().forEach(SimNode::start);
+        regions.run(15);
+    }
+
+    private void awaitInStep(Cluster us) {
+        regions.run(10);
+        for (int i = 0;
+                i < 60
+                        && InStepPromise.lagInStep(eu, us)
+                                .filter(lag -> lag < SECONDS)
+                                .isEmpty();
+                i++) {
+            regions.run(1);
+        }
+        assertThat(InStepPromise.lagInStep(eu, us)).as("%s", Regions.seenBy(eu)).isPresent();
+    }
+
+    private static Key key(int number) {
+        return Key.of("k" + number);
+    }
+}
