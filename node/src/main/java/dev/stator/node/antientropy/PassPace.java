@@ -1,7 +1,7 @@
 package dev.stator.node.antientropy;
 
 /**
- * Decides how long the background pass of one shard pauses, beyond what the node's budget asks for. Pure.
+ * Decides how long the background pass of one shard pauses, and what it takes from the node's budget. Pure.
  *
  * <ol>
  *   <li>The pass pauses for a second after each MiB and after each partition. More than {@value #SHARDS_AT_FULL_PACE}
@@ -9,6 +9,8 @@ package dev.stator.node.antientropy;
  *   <li>All pauses of a pass take four days at most, however large the store is.
  *   <li>Each byte of garbage lets the pass read {@value #BYTES_PER_GARBAGE} bytes without a pause. So it never pauses
  *       where that share of the records is due, and a few tombstones do not make it read a large disk at full speed.
+ *   <li>Each byte that is written and will become garbage pays for {@value #WORK_PER_WRITTEN} bytes of that work, in
+ *       place of the budget. Otherwise users who keep the budget small would fill the disk faster than it is purged.
  * </ol>
  */
 final class PassPace {
@@ -19,10 +21,17 @@ final class PassPace {
     private static final int SHARDS_AT_FULL_PACE = 4;
     private static final int BUSY_FACTOR = 8;
     private static final int BYTES_PER_GARBAGE = 32;
+    private static final int WORK_PER_WRITTEN = 32;
+    private static final long EARNED_BYTES_MAX = 32 << 20;
+
+    /** Owners read and write garbage about this often for one step towards its purge. */
+    private static final int GARBAGE_COST = 4;
 
     private final double shardFactor;
     private long unpaidBytes; // negative while garbage has paid in advance
     private double unpaidShare;
+    private long writtenBytes;
+    private long earnedBytes;
 
     PassPace(int shards) {
         this.shardFactor = Math.max(1, (double) shards / SHARDS_AT_FULL_PACE);
@@ -42,6 +51,20 @@ final class PassPace {
     void read(long bytes, long garbageBytes, double share) {
         unpaidBytes = Math.max(-STEP_BYTES, unpaidBytes + bytes - BYTES_PER_GARBAGE * garbageBytes);
         unpaidShare = unpaidBytes < 0 ? 0 : unpaidShare + share;
+    }
+
+    /**
+     * What the budget pays for the page that was read last.
+     *
+     * @param allWrittenBytes the future garbage that the shard has written since its start
+     */
+    long budgetBytes(long bytes, long garbageBytes, long allWrittenBytes) {
+        earnedBytes = Math.min(EARNED_BYTES_MAX, earnedBytes + WORK_PER_WRITTEN * (allWrittenBytes - writtenBytes));
+        writtenBytes = allWrittenBytes;
+        long cost = bytes + GARBAGE_COST * garbageBytes;
+        long free = unpaidBytes < 0 ? Math.min(cost, earnedBytes) : 0;
+        earnedBytes -= free;
+        return cost - free;
     }
 
     /** Takes the pause that is due; 0 if none is. */

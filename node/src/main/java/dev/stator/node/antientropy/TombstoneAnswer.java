@@ -44,7 +44,7 @@ final class TombstoneAnswer {
     private final TreeContext context;
     private final CompareTombstones question;
     private final Consumer<Reply> answer;
-    private final Clock.Ticks late;
+    private final Clock.Ticks begun;
     private final Map<Key, KeySum> unchecked = new LinkedHashMap<>();
     private final List<Key> objections = new ArrayList<>();
 
@@ -52,7 +52,7 @@ final class TombstoneAnswer {
         this.context = context;
         this.question = question;
         this.answer = answer;
-        this.late = context.ports().clock().monotonic().plusMillis(READ_MILLIS);
+        this.begun = context.ports().clock().monotonic();
         question.keys().forEach(key -> unchecked.put(key.key(), key));
     }
 
@@ -84,7 +84,7 @@ final class TombstoneAnswer {
             if (scan instanceof Storage.Scan.Page page) {
                 List<Storage.Entry> entries = page.entries();
                 long asked = entries.stream().filter(this::check).count();
-                if (!page.isLast() && asked * RECORDS_PER_SEEK >= entries.size() && !isLate()) {
+                if (!page.isLast() && asked * RECORDS_PER_SEEK >= entries.size() && !hasTaken(READ_MILLIS / 2)) {
                     scan(span, entries.get(entries.size() - 1).key());
                     return;
                 }
@@ -105,8 +105,8 @@ final class TombstoneAnswer {
         return key != null;
     }
 
-    private boolean isLate() {
-        return context.ports().clock().monotonic().isAfter(late);
+    private boolean hasTaken(long millis) {
+        return context.ports().clock().monotonic().isAfter(begun.plusMillis(millis));
     }
 
     private void readUnchecked() {
@@ -132,7 +132,7 @@ final class TombstoneAnswer {
                     }
                 },
                 object);
-        if (isLate()) {
+        if (hasTaken(READ_MILLIS)) {
             object.run();
         } else if (question.step() == PurgeStep.NOTE) {
             context.records().takeWhole(key.key(), reader);

@@ -44,12 +44,6 @@ final class TreeCheck {
     private static final int PAGE_ENTRIES_MAX = 1024;
     private static final long UNNOTED_BYTES_MAX = 32 << 20;
 
-    /** A smaller record costs as much as one of this size. */
-    private static final long RECORD_BYTES_MIN = 1 << 10;
-
-    /** Owners read and write garbage about this often for one step towards its purge. */
-    private static final int GARBAGE_COST = 4;
-
     private static final long PASS_PAUSE_MILLIS = 60_000;
     private static final int FAILURES_MAX = 3;
 
@@ -246,9 +240,8 @@ final class TreeCheck {
         long bytes = 0;
         long garbageBytes = 0;
         for (Storage.Entry entry : page.entries()) {
-            long size = entry.record() instanceof Storage.Lookup.Found found
-                    ? Math.max(RECORD_BYTES_MIN, found.record().state().valueSize())
-                    : RECORD_BYTES_MIN;
+            long size = LeafTable.weight(
+                    entry.record() instanceof Storage.Lookup.Found found ? found.record() : StoredRecord.ABSENT);
             bytes += size;
             garbageBytes += check(entry) ? size : 0;
             now.after = entry.key();
@@ -260,14 +253,17 @@ final class TreeCheck {
                 bytes,
                 tombstones.isBlocked() ? 0 : garbageBytes,
                 (now.share - before) / Math.max(1, partitions.size()));
+        long budgetBytes = pace.budgetBytes(bytes, garbageBytes, leaves.futureGarbageBytes());
         long pauseMillis = pace.pauseMillis(page.isLast(), budget.isBusy());
         if (pauseMillis > 0 || page.isLast()) {
             tombstones.beginBatches();
         }
-        budget.next(
-                page.entries().size(),
-                bytes + GARBAGE_COST * garbageBytes,
-                () -> timers.after(pauseMillis, () -> tombstones.whenRoom(this::resume)));
+        Runnable next = () -> timers.after(pauseMillis, () -> tombstones.whenRoom(this::resume));
+        if (budgetBytes > 0) {
+            budget.next(0, budgetBytes, next);
+        } else {
+            next.run();
+        }
     }
 
     /** Returns whether the record is garbage that is due for a step towards its purge. */

@@ -3,6 +3,7 @@ package dev.stator.node.record;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Storage;
+import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeafTable implements RecordCompanion {
     private static final int PARTITIONS_MAX = 4096; // of 2 KiB each
+    private static final AgeLimits SOME_DAY = new AgeLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+
+    /** A smaller record costs background work as much as one of this size. */
+    private static final long RECORD_BYTES_MIN = 1 << 10;
 
     private static final class Sums {
         private final long[] bits = new long[2 * LeafId.PER_PARTITION];
@@ -76,6 +81,7 @@ public final class LeafTable implements RecordCompanion {
     private long drops; // sums read before the last drop may be outdated
     private final Set<LeafId> unknown = new LinkedHashSet<>();
     private @Nullable LeafCount counting;
+    private long futureGarbageBytes;
 
     /**
      * @param partitions of the store: Q
@@ -187,11 +193,24 @@ public final class LeafTable implements RecordCompanion {
         if (counting != null) {
             counting.replaced(leaf, key, gone, come);
         }
+        if (!come.equals(gone) && !come.equals(LeafSum.ZERO) && after.state().isOld(SOME_DAY)) {
+            futureGarbageBytes += weight(after);
+        }
         if (gone.equals(come) || old.isUnknown()) {
             sums.unapplied++;
         } else {
             put(leaf, old.minus(gone).plus(come), batch);
         }
+    }
+
+    /** The {@link #weight} of all tombstones and values with a TTL that have entered the trees since the start. */
+    public long futureGarbageBytes() {
+        return futureGarbageBytes;
+    }
+
+    /** The bytes for which a record counts in background work. */
+    public static long weight(StoredRecord record) {
+        return Math.max(RECORD_BYTES_MIN, record.state().valueSize());
     }
 
     @Override

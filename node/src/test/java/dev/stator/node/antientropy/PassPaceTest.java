@@ -33,6 +33,24 @@ class PassPaceTest {
     }
 
     @Test
+    void writesOfFutureGarbagePayForPurgesInPlaceOfTheBudget() {
+        PassPace pace = new PassPace(1);
+        pace.read(MIB, MIB, 0.1);
+
+        assertThat(pace.budgetBytes(MIB, MIB, 0)).isEqualTo(5 * MIB);
+        assertThat(pace.budgetBytes(MIB, MIB, MIB / 4)).isZero();
+        assertThat(pace.budgetBytes(MIB, MIB, MIB / 4)).isEqualTo(2 * MIB);
+    }
+
+    @Test
+    void budgetPaysForAllPagesWithoutGarbage() {
+        PassPace pace = new PassPace(1);
+        pace.read(MIB, 0, 0.1);
+
+        assertThat(pace.budgetBytes(MIB, 0, 100 * MIB)).isEqualTo(MIB);
+    }
+
+    @Test
     void smallPagesShareOnePause() {
         PassPace pace = new PassPace(1);
 

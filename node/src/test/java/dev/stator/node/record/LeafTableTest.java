@@ -13,6 +13,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
+import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
@@ -108,6 +109,23 @@ class LeafTableTest {
         for (int leaf = 0; leaf < LeafId.PER_PARTITION; leaf++) {
             assertThat(leaves.settle(count, leaf)).as("leaf " + leaf).isEqualTo(LeafTable.Finding.RIGHT);
         }
+    }
+
+    @Test
+    void tombstoneIsFutureGarbageOnceAndALastingValueNever() {
+        ManualStorage storage = new ManualStorage(new MemoryTables());
+        LeafTable leaves = new LeafTable(storage, 1, 1);
+        leaves.prepare(KEY, () -> {}, reason -> {});
+        storage.answerReads();
+        StoredRecord value = next(StoredRecord.ABSENT, 1, false, false, new Actor(1, 1));
+        StoredRecord deleted = next(value, 2, true, false, new Actor(1, 1));
+
+        leaves.replaced(KEY, StoredRecord.ABSENT, value, new ArrayList<>());
+        assertThat(leaves.futureGarbageBytes()).isZero();
+
+        leaves.replaced(KEY, value, deleted, new ArrayList<>());
+        leaves.replaced(KEY, deleted, deleted.withMark(Mark.OldTombstones.NOT_AGREED), new ArrayList<>());
+        assertThat(leaves.futureGarbageBytes()).isEqualTo(LeafTable.weight(deleted));
     }
 
     private static void fill(MemoryTables disk, Random random) {
