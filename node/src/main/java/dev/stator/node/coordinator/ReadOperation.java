@@ -117,12 +117,7 @@ final class ReadOperation {
         }
         likelyOwn = apart;
         ask(context.settings.readQuorum() - 1, apart == null ? 0 : apart.digest());
-        RecordReader reader = ownReader(round);
-        if (apart != null) {
-            context.records.readLarge(key, reader);
-        } else {
-            context.records.read(key, reader);
-        }
+        context.records.readOffLoop(key, ownReader(round));
         return true;
     }
 

@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  * The records used last, up to a number of bytes, including absent ones. A record that falls out stays for a while
  * without its values' bytes: a put needs only the identities of versions, which are small. Holds applied records only
  * (PROTOCOL rule 4).
+ *
+ * <p>A full cache takes only one in {@value #ADMITTED_ONE_IN} of the whole records that are new to it. A hot key soon
+ * gets in. Keys that are used once do not push it out, and the garbage collector does not copy their values.
  */
 final class RecordCache {
     private static final int RECORD_BYTES = 400;
+    private static final int ADMITTED_ONE_IN = 31; // odd, since a write offers its key twice
 
     /** A record and its cost. The cost is kept, since reading an old record again would miss the processor's caches. */
     private record Kept(StoredRecord record, long cost) {
@@ -41,6 +45,7 @@ final class RecordCache {
     private long wholeBytes;
     private long trimmedBytes;
     private boolean hasSeenLarge;
+    private int refused;
 
     /** Half of {@code bytesMax} is for whole records, half for those without bytes. */
     RecordCache(long bytesMax) {
@@ -71,6 +76,14 @@ final class RecordCache {
 
     void put(Key key, StoredRecord record) {
         Kept added = Kept.of(record);
+        if (!admits(key, added.cost())) {
+            Kept outdated = trimmed.remove(key);
+            if (outdated != null) {
+                trimmedBytes -= outdated.cost();
+                keepTrimmed(key, record);
+            }
+            return;
+        }
         hasSeenLarge |= added.cost() >= Records.LARGE_BYTES;
         boolean isLarge = added.cost() > wholeBytesMax / 64; // one large value must not push out a thousand small ones
         Kept before = isLarge ? whole.remove(key) : whole.put(key, added.apart());
@@ -94,6 +107,16 @@ final class RecordCache {
             wholeBytes -= out.getValue().cost();
             keepTrimmed(out.getKey(), out.getValue().record());
         }
+    }
+
+    /** Large records always get in: {@link #largeOne} keeps their reads off the loop. */
+    private boolean admits(Key key, long cost) {
+        boolean isFull = wholeBytes + cost > wholeBytesMax && trimmedBytes + cost > trimmedBytesMax;
+        if (!isFull || cost >= Records.LARGE_BYTES || whole.containsKey(key)) {
+            return true;
+        }
+        refused = (refused + 1) % ADMITTED_ONE_IN;
+        return refused == 0;
     }
 
     void forget(Key key) {

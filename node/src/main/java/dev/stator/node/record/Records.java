@@ -47,6 +47,7 @@ public final class Records {
     private final Table table;
     private final Telemetry telemetry;
     private final RecordCache cache;
+    private final LookupOdds odds = new LookupOdds();
     private final RecordCompanion companion;
     private final Map<Key, Pending> pending = new HashMap<>();
     private final Map<Key, List<RecordReader>> waiting = new HashMap<>();
@@ -77,7 +78,7 @@ public final class Records {
         pending.forEach((key, one) -> to.accept(key, one.newest));
     }
 
-    /** The newest applied record, whole, if it is in memory. A read can answer with it at once. */
+    /** The newest applied record, whole, if it is found in memory. A read can answer with it at once. */
     public @Nullable StoredRecord readNow(Key key) {
         StoredRecord cached = cache.whole(key);
         if (cached != null) {
@@ -86,7 +87,7 @@ public final class Records {
         if (isDropping(key)) {
             return StoredRecord.ABSENT;
         }
-        if (storage.lookup(table, key) instanceof Storage.Lookup.Found found) {
+        if (odds.shouldTry() && odds.noted(storage.lookup(table, key)) instanceof Storage.Lookup.Found found) {
             if (!pending.containsKey(key)) { // else a batch that is under way may be applied by now, or not
                 cache.put(key, found.record());
             }
@@ -101,21 +102,13 @@ public final class Records {
         if (now != null) {
             reader.found(now);
         } else {
-            readSlowly(key, reader);
+            readOffLoop(key, reader);
         }
     }
 
     /** The cached record, if its values are large. Their bytes may be missing. */
     public @Nullable StoredRecord cachedIfLarge(Key key) {
         return cache.largeOne(key);
-    }
-
-    /**
-     * The newest applied record, whole. It is read off the loop even if it is in memory, since copying large values
-     * takes long.
-     */
-    public void readLarge(Key key, RecordReader reader) {
-        readSlowly(key, reader);
     }
 
     /** The newest applied record. The bytes of its values may be missing. */
@@ -128,8 +121,11 @@ public final class Records {
         }
     }
 
-    /** The result is not cached: the record may have changed, and left the cache again, before the answer is here. */
-    private void readSlowly(Key key, RecordReader reader) {
+    /**
+     * The newest applied record, whole: for large values, which take long to copy, and after {@link #readNow} missed.
+     * The result is not cached: the record may have changed, and left the cache again, before the answer is here.
+     */
+    public void readOffLoop(Key key, RecordReader reader) {
         storage.read(table, key, lookup -> {
             if (lookup instanceof Storage.Lookup.Found found) {
                 reader.found(found.record());
@@ -200,7 +196,7 @@ public final class Records {
         List<RecordReader> queue = new ArrayList<>(2);
         queue.add(taker);
         waiting.put(key, queue);
-        readSlowly(key, new RecordReader() {
+        readOffLoop(key, new RecordReader() {
             private long begun = drops;
 
             /** Was a partition dropped since the read began? Then the record is read again. */
@@ -212,7 +208,7 @@ public final class Records {
                 if (isDropping(key)) {
                     found(StoredRecord.ABSENT);
                 } else {
-                    readSlowly(key, this);
+                    readOffLoop(key, this);
                 }
                 return true;
             }
