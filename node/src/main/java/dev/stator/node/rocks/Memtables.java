@@ -14,12 +14,16 @@ record Memtables(long bytes, int perFlush, int most) {
     private static final int PER_FLUSH_MAX = 8;
     private static final long FLUSH_BYTES_MIN = 1024 * 1024;
 
-    /** The records get all write buffers but one. The other families share that one, each with two flushes. */
+    /**
+     * Records, notes and leaves share the write buffers. Hints take up to one more, while a peer is down: they can come
+     * as fast as records, and a family whose memtables are full stops the writes of all.
+     */
     static Memtables of(Family family, long writeBufferBytes, int writeBuffersMax) {
         return switch (family) {
-            case RECORDS -> of(writeBufferBytes, writeBuffersMax - 1);
+            case RECORDS -> of(writeBufferBytes, writeBuffersMax - 1).withRoomForLargeValues();
+            case HINTS -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 2), 2).withRoomForLargeValues();
             case NOTES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 4), 2);
-            case HINTS, LEAVES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 8), 2);
+            case LEAVES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 8), 2);
         };
     }
 
@@ -30,5 +34,10 @@ record Memtables(long bytes, int perFlush, int most) {
 
     long flushBytes() {
         return bytes * perFlush;
+    }
+
+    /** One large value can fill a small memtable. With only two of them, the next value would wait for a flush. */
+    private Memtables withRoomForLargeValues() {
+        return new Memtables(bytes, perFlush, Math.max(most, 3));
     }
 }

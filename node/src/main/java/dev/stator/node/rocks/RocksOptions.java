@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param writeBufferBytes the size of a flush (see {@link Memtables}). Larger buffers make fewer and larger tables and
  *     less compaction, but a longer log to replay after a crash
  * @param tableBytes the size of a table on disk. Compaction needs free space for about a dozen
- * @param writeBuffersMax the limit of write buffers in memory, of all column families together; when those of a family
+ * @param writeBuffersMax the limit of write buffers in memory, which {@link Memtables} divides; when those of a family
  *     are full, writes wait for a flush
  * @param backgroundJobs the threads for flushes and compactions; a quarter of them, and at least one, flush
  * @param readThreads the number of parallel reads from disk

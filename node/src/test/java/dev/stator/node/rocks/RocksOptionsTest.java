@@ -30,11 +30,17 @@ class RocksOptionsTest {
     }
 
     @Test
-    void memtablesOfAllFamiliesFitIntoTheWriteBuffers() {
+    void hintsHaveRoomForASteadyStreamOfLargeValues() {
+        assertThat(Memtables.of(Family.HINTS, 16 * MIB, 3)).isEqualTo(new Memtables(4 * MIB, 2, 4));
+        assertThat(Memtables.of(Family.HINTS, MIB, 3)).isEqualTo(new Memtables(MIB, 1, 3));
+    }
+
+    @Test
+    void memtablesOfAllFamiliesButHintsFitIntoTheWriteBuffers() {
         for (long buffer = 8 * MIB; buffer <= 256 * MIB; buffer += MIB) {
             long bytes = buffer;
 
-            assertThat(Stream.of(Family.values())
+            assertThat(Stream.of(Family.RECORDS, Family.NOTES, Family.LEAVES)
                             .map(family -> Memtables.of(family, bytes, 3))
                             .mapToLong(memtables -> memtables.bytes() * memtables.most())
                             .sum())
