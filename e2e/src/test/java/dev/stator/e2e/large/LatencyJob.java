@@ -15,6 +15,9 @@ import java.util.Optional;
  * with its own warm-up and its own phase without work.
  */
 final class LatencyJob implements AutoCloseable {
+    /** On few cores the JVMs compile for more than a minute. */
+    private static final int WARM_UP_PHASES = 3;
+
     private static final long POLL_MILLIS = 500;
     private static final long REPAIRED_KEYS_MAX = 50_000;
 
@@ -66,7 +69,7 @@ final class LatencyJob implements AutoCloseable {
 
     private void warmUp() throws IOException, InterruptedException {
         try (Users users = Users.atFullSpeed(client, run.data())) {
-            Thread.sleep(run.phase().toMillis());
+            Thread.sleep(WARM_UP_PHASES * run.phase().toMillis());
             Progress.say("warmed up with %,d requests", users.takeWindow().requests());
         }
     }
