@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,49 @@ class MixedReleasesIT {
             assertThat(tally.failedPerThousand())
                     .as("failures: " + tally.notDone())
                     .isLessThanOrEqualTo(1.0);
+        }
+    }
+
+    @Test
+    void storeGoesBackToTheReleaseAndIndexesWhatThatHasWritten() throws Exception {
+        Shell released = Shell.in(directory, Release.LAST.built());
+        Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
+        String data = Cluster.dataIn(directory).toString();
+        Map<String, byte[]> written = new TreeMap<>();
+        try (Cluster old = Cluster.up(released, directory, TWO);
+                Cluster upgraded = Cluster.in(today, data)) {
+            putAndRead(old, written);
+            Cluster running = old;
+            for (Cluster next : List.of(upgraded, upgraded, old, upgraded)) { // a start moves the log to blob files
+                running.stator("down").orFail();
+                next.upAgain().orFail();
+                running = next;
+                putAndRead(next, written);
+            }
+
+            assertThat(Path.of(upgraded.node(0).data(), "db")).isDirectoryContaining("glob:**.blob");
+            Eventually.within(60, "complete indexes")
+                    .until(() -> upgraded.metric(0, "stator_index_built_ratio") == 1
+                            && upgraded.metric(1, "stator_index_built_ratio") == 1);
+            assertThat(upgraded.stator("keys", "--prefix", "large/").orFail().out().lines())
+                    .containsExactlyInAnyOrderElementsOf(written.keySet());
+        }
+    }
+
+    /** Adds ten values that are large enough for blob files, and reads all. */
+    private void putAndRead(Cluster cluster, Map<String, byte[]> written) throws InterruptedException {
+        try (StatorClient client = cluster.client()) {
+            for (int i = 0; i < 10; i++) {
+                String key = "large/" + written.size();
+                byte[] value = new byte[40_000];
+                random.nextBytes(value);
+                assertThat(client.blocking().put(Key.of(key), value)).isInstanceOf(WriteResult.Written.class);
+                written.put(key, value);
+            }
+            for (Map.Entry<String, byte[]> key : written.entrySet()) {
+                assertThat(ChaosUser.bytesIn(client.blocking().get(Key.of(key.getKey()))))
+                        .containsExactly(key.getValue());
+            }
         }
     }
 
@@ -146,7 +190,7 @@ class MixedReleasesIT {
     private static void awaitEqual(Crowd crowd, StatorClient inEu, StatorClient inUs) {
         Eventually.within(180, "the right values in both stores")
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(2)) // a link catches up slowly while a store has users
+                .pollInterval(Duration.ofSeconds(2)) 
                 .untilAsserted(() ->
                         assertThat(crowd.atLast(Map.of("eu", inEu, "us", inUs))).isEmpty());
     }
