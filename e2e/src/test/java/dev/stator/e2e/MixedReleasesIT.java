@@ -89,7 +89,10 @@ class MixedReleasesIT {
             Eventually.within(60, "complete indexes")
                     .until(() -> upgraded.metric(0, "stator_index_built_ratio") == 1
                             && upgraded.metric(1, "stator_index_built_ratio") == 1);
-            assertThat(upgraded.stator("keys", "--prefix", "large/").orFail().out().lines())
+            assertThat(upgraded.stator("keys", "--prefix", "large/")
+                            .orFail()
+                            .out()
+                            .lines())
                     .containsExactlyInAnyOrderElementsOf(written.keySet());
         }
     }
@@ -190,7 +193,7 @@ class MixedReleasesIT {
     private static void awaitEqual(Crowd crowd, StatorClient inEu, StatorClient inUs) {
         Eventually.within(180, "the right values in both stores")
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(2)) 
+                .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() ->
                         assertThat(crowd.atLast(Map.of("eu", inEu, "us", inUs))).isEmpty());
     }
