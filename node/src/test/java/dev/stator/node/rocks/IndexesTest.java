@@ -187,7 +187,9 @@ class IndexesTest extends OpenEngine {
                         withLeaf(new Change.Put(Table.RECORDS, key, record)).get(1);
                 database.put(RecordKey.of(key), record.encoded());
                 database.put(
-                        handles.get(Family.LEAVES.ordinal()), LeafKey.of(leaf.leaf()), LeafKey.encoded(leaf.sum()));
+                        handles.get(List.of(Family.values()).indexOf(Family.LEAVES)),
+                        LeafKey.of(leaf.leaf()),
+                        LeafKey.encoded(leaf.sum()));
             }
             database.put(new byte[] {0}, Arrays.copyOf(database.get(new byte[] {0}), Long.BYTES));
             handles.forEach(ColumnFamilyHandle::close);
