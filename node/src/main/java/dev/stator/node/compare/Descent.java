@@ -111,7 +111,9 @@ final class Descent {
         int filled = sums.filled();
         boolean hasManyKeys = filled == sums.parts();
         // Parts with many keys are divided again, so they are worth it even if few of them are equal.
-        if (hasManyKeys ? differing.cardinality() == filled : differing.cardinality() > filled / 2 + FEW_PARTS) {
+        boolean differsMostly =
+                hasManyKeys ? differing.cardinality() == filled : differing.cardinality() > filled / 2 + FEW_PARTS;
+        if (differsMostly || sums.isUnknownThere()) {
             waiting.push(new Difference(whole.arc(), false, false));
         } else {
             differing.stream().forEach(part -> add(sums, part, hasManyKeys));

@@ -32,6 +32,11 @@ public record Sums(Arc whole, int parts, Map<Integer, LeafSum> here, Map<Integer
         return differing;
     }
 
+    /** Can the other side tell none of its sums? */
+    boolean isUnknownThere() {
+        return IntStream.range(0, parts).allMatch(part -> sum(there, part).isUnknown());
+    }
+
     Arc arc(int part) {
         return whole.part(part, parts);
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.stator.node.compare;
+
+import org.jspecify.annotations.NullMarked;
