@@ -27,7 +27,12 @@ import org.jspecify.annotations.Nullable;
  * One loop.
  */
 final class KeyServer {
-    private static final int SCAN_RECORDS_MAX = 512;
+    private static final Storage.PageLimit SCAN = new Storage.PageLimit(512, 256 << 10);
+    /** So many listed records cost the budget as much as one that is written. */
+    private static final int RECORDS_PER_WRITE = 8;
+    /** Waiting questions share this pause and the time for an answer, so that none waits until it is given up. */
+    private static final long PAUSE_MILLIS_MAX = 400;
+
     private static final int WAITING_MAX = 1024;
     private static final long ANSWER_MILLIS_MAX = 200;
 
@@ -91,13 +96,13 @@ final class KeyServer {
         if (next != null) {
             Question question = next;
             KeysAnswer answer = new KeysAnswer(question.request());
-            Clock.Ticks end = clock.monotonic().plusMillis(ANSWER_MILLIS_MAX);
+            Clock.Ticks end = clock.monotonic().plusMillis(ANSWER_MILLIS_MAX / (1 + waiting.size()));
             afterLastScan(() -> scan(question, answer, end));
         }
     }
 
     private void afterLastScan(Runnable step) {
-        pace.next(scannedRecords, scannedBytes, step);
+        pace.next(scannedRecords / RECORDS_PER_WRITE, scannedBytes, PAUSE_MILLIS_MAX / (1 + waiting.size()), step);
         scannedRecords = 0;
         scannedBytes = 0;
     }
@@ -130,11 +135,11 @@ final class KeyServer {
             }
             next();
         };
-        Storage.PageLimit limit = pace.page(SCAN_RECORDS_MAX);
+
         if (request.prefix().isPresent()) {
-            storage.scanPrefix(span, request.prefix().get(), answer.reached(), limit, scanned);
+            storage.scanPrefix(span, request.prefix().get(), answer.reached(), SCAN, scanned);
         } else {
-            storage.scan(Table.RECORDS, span, answer.reached(), limit, scanned);
+            storage.scan(Table.RECORDS, span, answer.reached(), SCAN, scanned);
         }
     }
 }

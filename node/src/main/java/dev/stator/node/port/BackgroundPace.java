@@ -89,6 +89,11 @@ public final class BackgroundPace {
      * @param bytes the size of their values
      */
     public void next(int records, long bytes, Runnable step) {
-        timers.after(budget.spend(Math.max(records * RECORD_BYTES_MIN, bytes)), step);
+        next(records, bytes, Long.MAX_VALUE, step);
+    }
+
+    /** The same for work that a request waits for. What this pause does not pay for, other work does. */
+    public void next(int records, long bytes, long pauseMillisMax, Runnable step) {
+        timers.after(Math.min(pauseMillisMax, budget.spend(Math.max(records * RECORD_BYTES_MIN, bytes))), step);
     }
 }

@@ -20,7 +20,8 @@ import org.rocksdb.WriteOptions;
  * <ol>
  *   <li>From {@link #beginPage} on, the index notes which entries the commit thread writes or deletes.
  *   <li>{@link #addPage} leaves these out, since the page may be older. After a dropped partition it writes nothing.
- *   <li>The position reached is in the batch of the page, so a build goes on behind it after any crash.
+ *   <li>The position reached is in the batch of the page, so after a crash the build goes on behind the last
+ *       page on disk.
  * </ol>
  *
  * The commit thread holds this object's lock while it applies a group.

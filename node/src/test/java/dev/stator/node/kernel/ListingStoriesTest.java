@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Fence;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
+import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement.Phase;
@@ -60,6 +62,24 @@ class ListingStoriesTest {
             assertThat(keys(story.node(name).list(with("mi")))).as(name).containsExactly("milk");
             assertThat(keys(story.node(name).list(with("tea")))).as(name).isEmpty();
         }
+    }
+
+    @Test
+    void manyQuestionsBesideUsersAreAllAnsweredInTime() {
+        story.node("1").written(put("large", "v".repeat(500_000)));
+        List<Reply> replies = new ArrayList<>();
+
+        for (int i = 0; i < 24; i++) {
+            KeysRequest question = new KeysRequest(
+                    new RequestId(i), new Fence(1, 1), 0, 1, Optional.empty(), Optional.empty(), 10, false);
+            story.node("1").serve(question, replies);
+        }
+        for (int millis = 0; millis < KeysRequest.WAIT_MILLIS; millis += 100) {
+            story.node("1").get();
+            story.pass(100);
+        }
+
+        assertThat(replies).hasSize(24).allMatch(Reply.Keys.class::isInstance);
     }
 
     @Test
