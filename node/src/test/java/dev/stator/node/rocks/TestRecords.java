@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 
 /** Creates small values for the tests of this package. */
 final class TestRecords {
@@ -60,7 +61,7 @@ final class TestRecords {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("the collection of blobs does not end");
             }
-            Thread.yield();
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
         }
     }
 
