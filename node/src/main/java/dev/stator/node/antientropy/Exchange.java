@@ -48,7 +48,6 @@ final class Exchange implements Sides {
     private final Arc partition;
     private final Comparison comparison;
     private boolean hasFailed;
-    private boolean isPeerOlder;
 
     /** @param begun the number of changes of {@link Rounds} */
     Exchange(TreeContext context, ClusterView view, Rounds.Pair pair, long begun) {
@@ -103,7 +102,7 @@ final class Exchange implements Sides {
     @Override
     public void parts(Arc arc, Consumer<Optional<Sums>> then) {
         context.storage().readParts(arc, read -> {
-            if (!isPeerOlder && read instanceof Storage.Leaves.Found own && !own.equals(Storage.Leaves.Found.UNKNOWN)) {
+            if (read instanceof Storage.Leaves.Found own && !own.equals(Storage.Leaves.Found.UNKNOWN)) {
                 context.ask(
                         pair.peer(),
                         id -> new TreeRequest.CompareParts(id, fence, pair.partition(), arc, false),
@@ -120,7 +119,8 @@ final class Exchange implements Sides {
         } else if (reply instanceof Reply.Same) {
             return Optional.of(new Sums(arc, Arc.PARTS, Map.of(), Map.of()));
         }
-        isPeerOlder = reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST;
+        boolean isPeerOlder =
+                reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST;
         return isPeerOlder ? Optional.of(Sums.unknown(arc)) : Optional.empty();
     }
 

@@ -64,17 +64,11 @@ public final class Comparison {
             then.accept(Outcome.SUSPECT);
         } else {
             Clock.Ticks end = ports.clock().monotonic().plusMillis(TURN_MILLIS);
-            new Descent(
-                            ports,
-                            sides,
-                            sums,
-                            differing,
-                            end,
-                            isSound -> then.accept(
-                                    !isSound
-                                            ? Outcome.FAILED
-                                            : differing.isEmpty() ? Outcome.DONE : Outcome.UNFINISHED))
-                    .resume();
+            Consumer<Boolean> ended = isSound -> {
+                Outcome outcome = differing.isEmpty() ? Outcome.DONE : Outcome.UNFINISHED;
+                then.accept(isSound ? outcome : Outcome.FAILED);
+            };
+            new Descent(ports, sides, sums, differing, end, ended).resume();
         }
     }
 }

@@ -68,8 +68,12 @@ final class LinkedSides implements Sides {
 
     @Override
     public void parts(Arc arc, Consumer<Optional<Sums>> then) {
+        if (destination.level() < LinkRequest.Parts.LEVEL) {
+            context.ports.timers().after(0, () -> then.accept(Optional.of(Sums.unknown(arc))));
+            return;
+        }
         readOwn(new LinkRequest.Parts(ownPartition(), arc), then, here -> {
-            if (destination.level() < LinkRequest.Parts.LEVEL || here.containsValue(LeafSum.UNKNOWN)) {
+            if (here.containsValue(LeafSum.UNKNOWN)) {
                 then.accept(Optional.of(Sums.unknown(arc)));
             } else {
                 readOther(
