@@ -63,7 +63,6 @@ public final class AntiEntropy {
 
     private final Clock clock;
     private final Timers timers;
-
     private final TreeContext context;
     private final TreeAnswers answers;
     private final Rounds rounds;
@@ -74,12 +73,9 @@ public final class AntiEntropy {
     private final Deque<Suspicion> suspicions = new ArrayDeque<>();
     private @Nullable ClusterView view;
     private Timers.@Nullable Timer timer;
-
     private boolean isRunning;
-
     private long writes; // when the last pause began
     private OptionalLong sweepNumber = OptionalLong.empty();
-
     private volatile int pairsDue; // written on the loop alone
 
     /** @param ownReplica the replica of this shard */
@@ -94,7 +90,6 @@ public final class AntiEntropy {
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         this.clock = ports.clock();
         this.timers = ports.timers();
-
         this.context = new TreeContext(
                 settings.self(),
                 settings.partitions(),
@@ -177,14 +172,12 @@ public final class AntiEntropy {
         }
 
         long millis = Math.min(Math.max(1, untilRipe), rounds.pauseMillis());
-
         timer = timers.after(millis, this::resume);
     }
 
     private void resume() {
         timer = null;
         Clock.Ticks now = clock.monotonic();
-
         Suspicion oldest = suspicions.peek();
         if (oldest != null && !oldest.ripe().isAfter(now)) {
             suspicions.remove();

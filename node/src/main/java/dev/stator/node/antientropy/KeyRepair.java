@@ -43,7 +43,6 @@ final class KeyRepair {
     private final StoreId peer;
     private final Key key;
     private final Consumer<Outcome> then;
-
     private boolean lacksOldMark;
 
     KeyRepair(TreeContext context, Fence fence, StoreId peer, Key key, Consumer<Outcome> then) {
@@ -145,7 +144,6 @@ final class KeyRepair {
 
     private void done() {
         context.telemetry().count(Telemetry.Counter.TREE_DIFFERENCE);
-
         then.accept(Outcome.EQUAL);
     }
 

@@ -85,7 +85,7 @@ final class TombstoneAnswer {
                 List<Storage.Entry> entries = page.entries();
                 long asked = entries.stream().filter(this::check).count();
                 if (!page.isLast() && asked * RECORDS_PER_SEEK >= entries.size() && !hasTaken(READ_MILLIS / 2)) {
-                    scan(span, entries.get(entries.size() - 1).key());
+                    scan(span, page.resumeAfter().orElseThrow());
                     return;
                 }
             }

@@ -52,10 +52,7 @@ final class TreeComparison {
                         ? Optional.empty()
                         : Optional.of(
                                 question.keys().get(question.keys().size() - 1).key()),
-                mine.isLast()
-                        ? Optional.empty()
-                        : Optional.of(
-                                mine.entries().get(mine.entries().size() - 1).key()));
+                mine.resumeAfter());
         List<Key> differing = new ArrayList<>();
         List<KeySum> theirs = question.keys();
         int i = 0;

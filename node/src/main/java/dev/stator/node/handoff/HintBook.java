@@ -110,10 +110,7 @@ public final class HintBook {
                     }
                 }
                 isCounted = page.isLast();
-                if (!isCounted) {
-                    countBehind(
-                            span, page.entries().get(page.entries().size() - 1).key());
-                }
+                page.resumeAfter().ifPresent(last -> countBehind(span, last));
             } else { // begins again later: half a count is useless
                 amounts.clear();
                 unread.clear();

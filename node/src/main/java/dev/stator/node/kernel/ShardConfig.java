@@ -26,7 +26,6 @@ public record ShardConfig(
         int operationsMax,
         long hintBytesMax,
         int transfersMax,
-
         Lifetimes lifetimes) {
 
     private static final long SIBLING_BYTES_MIN = 16L << 20;

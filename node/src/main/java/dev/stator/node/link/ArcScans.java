@@ -75,9 +75,7 @@ final class ArcScans {
                         entry.key(), job.since(), job.withBytes(), 0, new KeyQueue.Scanned(state, readAt)));
             }
         }
-        Key last = page.isLast()
-                ? null
-                : page.entries().get(page.entries().size() - 1).key();
+        Key last = page.resumeAfter().orElse(null);
         context.payForCopies(
                 page.entries().size(), page.valueBytes(), last == null ? () -> end(true) : () -> scan(job, last));
     }

@@ -58,7 +58,6 @@ final class Link implements Destination {
     private int partitions;
     private long welcomedAt;
     private boolean isGreeting;
-
     private int behindInARow;
 
     /** @param network answers on the loop, and never inside the call */
@@ -254,7 +253,6 @@ final class Link implements Destination {
         if (isBehind) {
             network.reconnect(store.clusterId());
         }
-
         LinkProfile own = context.profile();
         Optional<String> refusal = LinkDecision.refusal(store, own, other)
                 .or(() -> LinkDecision.clockRefusal(askedMillis, other, own.wallMillis()));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Answers questions for the keys of partitions from applied records:
  *
  * <ol>
- *   <li>Questions wait in line, and one short scan runs at a time.  The background budget pays for each.
+ *   <li>Questions wait in line, and one short scan runs at a time. The background budget pays for each.
  *   <li>A question is answered after some scans or {@value #ANSWER_MILLIS_MAX} ms, even if few records matched: {@link
  *       KeysAnswer}.
  *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered.

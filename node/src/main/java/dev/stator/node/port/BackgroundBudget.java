@@ -7,6 +7,14 @@ package dev.stator.node.port;
 public interface BackgroundBudget {
     long UNLIMITED = Long.MAX_VALUE;
 
+    /** A small record costs as much processor time as one of this size. */
+    long RECORD_BYTES_MIN = 1 << 10;
+
+    /** The bytes for which records with values of this total size count. */
+    static long cost(int records, long valueBytes) {
+        return Math.max(records * RECORD_BYTES_MIN, valueBytes);
+    }
+
     /** The latency of users' requests above which background work always slows down. */
     long targetNanos();
 

@@ -11,9 +11,6 @@ import java.util.OptionalLong;
  */
 public final class BackgroundPace {
     private static final long BUSY_PAUSE_MILLIS = 10;
-    /** A small record costs as much processor time as one of this size. */
-    private static final long RECORD_BYTES_MIN = 1 << 10;
-
     private static final int PAGE_BYTES_MIN = 32 << 10;
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final int PAGES_PER_SECOND = 100;
@@ -73,7 +70,8 @@ public final class BackgroundPace {
     /** The size of a step that delays users little. */
     public Storage.PageLimit page(int entriesMax) {
         long bytes = Math.max(PAGE_BYTES_MIN, Math.min(PAGE_BYTES_MAX, budget.bytesPerSecond() / PAGES_PER_SECOND));
-        long entries = bytes == PAGE_BYTES_MAX ? entriesMax : Math.min(entriesMax, bytes / RECORD_BYTES_MIN);
+        long entries =
+                bytes == PAGE_BYTES_MAX ? entriesMax : Math.min(entriesMax, bytes / BackgroundBudget.RECORD_BYTES_MIN);
         return new Storage.PageLimit((int) entries, (int) bytes);
     }
 
@@ -94,6 +92,6 @@ public final class BackgroundPace {
 
     /** The same for work that a request waits for. What this pause does not pay for, other work does. */
     public void next(int records, long bytes, long pauseMillisMax, Runnable step) {
-        timers.after(Math.min(pauseMillisMax, budget.spend(Math.max(records * RECORD_BYTES_MIN, bytes))), step);
+        timers.after(Math.min(pauseMillisMax, budget.spend(BackgroundBudget.cost(records, bytes))), step);
     }
 }

@@ -104,6 +104,13 @@ public interface Storage {
     sealed interface Scan {
         /** @param isLast whether the span has no further records */
         record Page(List<Entry> entries, boolean isLast) implements Scan {
+            /** The key behind which the scan goes on; empty for the last page. */
+            public Optional<Key> resumeAfter() {
+                return isLast
+                        ? Optional.empty()
+                        : Optional.of(entries.get(entries.size() - 1).key());
+            }
+
             public long valueBytes() {
                 long bytes = 0;
                 for (Entry entry : entries) {

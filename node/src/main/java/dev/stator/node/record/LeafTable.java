@@ -1,5 +1,6 @@
 package dev.stator.node.record;
 
+import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Storage;
@@ -38,9 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class LeafTable implements RecordCompanion {
     private static final int PARTITIONS_MAX = 4096; // of 2 KiB each
     private static final AgeLimits SOME_DAY = new AgeLimits(Long.MAX_VALUE, Long.MAX_VALUE);
-
-    /** A smaller record costs background work as much as one of this size. */
-    private static final long RECORD_BYTES_MIN = 1 << 10;
 
     private static final class Sums {
         private final long[] bits = new long[2 * LeafId.PER_PARTITION];
@@ -210,7 +208,7 @@ public final class LeafTable implements RecordCompanion {
 
     /** The bytes for which a record counts in background work. */
     public static long weight(StoredRecord record) {
-        return Math.max(RECORD_BYTES_MIN, record.state().valueSize());
+        return BackgroundBudget.cost(1, record.state().valueSize());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -35,6 +36,17 @@ final class Cursor implements AutoCloseable {
                 .setIterateUpperBound(end)
                 .setSnapshot(snapshot);
         iterator = database.newIterator(family, options);
+    }
+
+    /** The first key behind all that begin with {@code prefix}, in which some byte is less than 0xff. */
+    static byte[] after(byte[] prefix) {
+        int last = prefix.length - 1;
+        while (prefix[last] == (byte) 0xff) {
+            last--;
+        }
+        byte[] bound = Arrays.copyOf(prefix, last + 1);
+        bound[last]++;
+        return bound;
     }
 
     Cursor atFirst() {

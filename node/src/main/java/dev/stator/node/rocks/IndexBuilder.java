@@ -31,7 +31,6 @@ final class IndexBuilder {
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Key after;
     private @Nullable Thread thread;
-    private long pageBytes;
     private volatile double usedShare;
 
     IndexBuilder(RecordIndex index, RecordScans scans, int partitions) {
@@ -70,8 +69,7 @@ final class IndexBuilder {
 
     private long pauseAfterPage(BackgroundBudget budget) {
         try {
-            addPage();
-            return budget.spend(pageBytes);
+            return budget.spend(addPage());
         } catch (RocksDBException e) {
             log.warn(
                     "the indexes of the records cannot be built further, and scans take their place: {}",
@@ -80,27 +78,27 @@ final class IndexBuilder {
         }
     }
 
-    /** Indexes the next records. An unreadable one gets no sum, so the parts of its leaf are unknown. */
-    void addPage() throws RocksDBException {
+    /**
+     * Indexes the next records, and returns their cost. An unreadable one gets no sum, so the parts of its leaf are
+     * unknown.
+     */
+    long addPage() throws RocksDBException {
         index.beginPage();
         try {
             Span rest = new Span(index.missingFrom().orElseThrow(), -1);
             Storage.Scan.Page page = scans.scan(Family.RECORDS, rest, after, PAGE);
             List<QueuedWrite.Encoded> entries = new ArrayList<>();
-
             for (Storage.Entry entry : page.entries()) {
                 entries.add(IndexKey.nameEntry(entry.key(), partitions));
                 if (entry.record() instanceof Storage.Lookup.Found found) {
                     entries.add(IndexKey.sumEntry(entry.key(), found.record()));
                 }
             }
-            pageBytes = Math.max(page.valueBytes(), page.entries().size() * (long) PAGE.bytesMax() / PAGE.entriesMax());
-            Key last = page.isLast()
-                    ? null
-                    : page.entries().get(page.entries().size() - 1).key();
+            Key last = page.resumeAfter().orElse(null);
             if (index.addPage(entries, last == null ? OptionalLong.empty() : OptionalLong.of(last.position()))) {
                 after = last;
             }
+            return BackgroundBudget.cost(page.entries().size(), page.valueBytes());
         } finally {
             index.endPage();
         }

@@ -85,13 +85,7 @@ final class IndexKey {
 
     /** A bound that sorts after every name of the partition that has this prefix. */
     static byte[] afterNames(int partition, byte[] prefix) {
-        byte[] bound = name(partition, prefix);
-        int last = bound.length - 1;
-        while (bound[last] == (byte) 0xff) { // the partition is not negative, so this ends
-            last--;
-        }
-        bound[last]++;
-        return Arrays.copyOf(bound, last + 1);
+        return Cursor.after(name(partition, prefix));
     }
 
     static Key keyOf(byte[] nameKey) {

@@ -100,7 +100,6 @@ final class RocksDatabase implements AutoCloseable {
                 families.put(family, own(opened.next()));
             }
             readOptions = own(new ReadOptions());
-
             compactOptions = own(new CompactRangeOptions()
                     .setExclusiveManualCompaction(false) // writes go on, and need compaction too
                     .setCanceled(false)); // otherwise a running compaction does not see a later change
@@ -115,7 +114,6 @@ final class RocksDatabase implements AutoCloseable {
             scans = new RecordScans(database, families, index, partitions);
             prefixes = new PrefixScan(database, families, index, scans, partitions);
             log = own(new RocksLog(database, families, index, mark, manifest, buffersLog, directory.acceptsLoss()));
-
             directory.lossAccepted();
         } catch (RocksDBException | IOException | RuntimeException e) {
             closeNatives();
@@ -190,11 +188,9 @@ final class RocksDatabase implements AutoCloseable {
         database.setOptions(handle(Family.RECORDS), options);
     }
 
-    /** The name of the first note that begins with {@code prefix}, whose last byte is less than 0xff. */
+    /** The name of the first note that begins with {@code prefix}. */
     byte @Nullable [] firstNote(byte[] prefix) throws RocksDBException {
-        byte[] end = prefix.clone();
-        end[end.length - 1]++;
-        try (Cursor notes = new Cursor(database, handle(Family.NOTES), prefix, end, true, null)) {
+        try (Cursor notes = new Cursor(database, handle(Family.NOTES), prefix, Cursor.after(prefix), true, null)) {
             return notes.atFirst().isValid() ? notes.key() : null;
         }
     }

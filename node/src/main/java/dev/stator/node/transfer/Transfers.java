@@ -110,13 +110,11 @@ public final class Transfers {
      * @param entered runs when requests for a partition no longer have to wait
      */
     public Transfers(Settings settings, Ports ports, Calls calls, LocalRecords records, Runnable entered) {
-
         this.settings = settings;
         this.timers = ports.timers();
         this.storage = ports.storage();
         this.records = records;
         this.entered = entered;
-
         this.context = new IncomingTransfer.TransferContext(
                 ports, calls, records, settings.partitions(), settings.writeQuorum());
         this.server = new PageServer(storage, records, ports.pace());
