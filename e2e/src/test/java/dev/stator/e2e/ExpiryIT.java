@@ -42,6 +42,9 @@ class ExpiryIT {
     /** Files also hold what compaction has not freed yet. */
     private static final double FILES_FACTOR = 2;
 
+    /** Of all bytes that were put. In a short run, a node that frees nothing would still be below the level. */
+    private static final double FILES_SHARE_MAX = 0.75;
+
     @TempDir
     private Path directory;
 
@@ -76,7 +79,8 @@ class ExpiryIT {
             double level = (double) STAY_SECONDS_MAX * PUTS_PER_SECOND;
             assertThat(keptPuts).allMatch(kept -> kept <= level);
             assertThat(fileBytes.subList(fileBytes.size() - 3, fileBytes.size()))
-                    .anyMatch(bytes -> bytes <= FILES_FACTOR * level * VALUE_BYTES);
+                    .anyMatch(bytes -> bytes <= FILES_FACTOR * level * VALUE_BYTES)
+                    .anyMatch(bytes -> bytes <= FILES_SHARE_MAX * SECONDS * PUTS_PER_SECOND * VALUE_BYTES);
         }
     }
 
