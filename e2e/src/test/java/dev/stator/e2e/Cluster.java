@@ -5,12 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
+import dev.stator.e2e.large.AdminPage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +20,6 @@ import java.util.function.Function;
 /** A local cluster that {@code stator up} starts and that stops with the test. */
 final class Cluster implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int ADMIN_MILLIS = 5_000;
 
     /** A store of five nodes at (3,2,2). */
     static final String FIVE = """
@@ -151,16 +147,7 @@ final class Cluster implements AutoCloseable {
 
     /** Returns what a node's admin port answers; empty if the node does not answer, or not with 200. */
     private static Optional<String> admin(Node node, String path) {
-        try {
-            URLConnection connection = URI.create(node.admin() + path).toURL().openConnection();
-            connection.setConnectTimeout(ADMIN_MILLIS);
-            connection.setReadTimeout(ADMIN_MILLIS);
-            try (InputStream answer = connection.getInputStream()) {
-                return Optional.of(new String(answer.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return AdminPage.read(node.admin() + path);
     }
 
     Shell.Result stator(String command, String... arguments) {

@@ -7,13 +7,13 @@ import dev.stator.client.BlockingClient;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.FileTrees;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,11 +184,7 @@ class RollbackIT {
     }
 
     private static void replace(Path disk, Path with) throws IOException {
-        try (Stream<Path> files = Files.walk(disk)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileTrees.delete(disk);
         copy(with, disk);
     }
 

@@ -1,13 +1,12 @@
 package dev.stator.e2e.k8s;
 
 import dev.stator.e2e.Shell;
+import dev.stator.e2e.large.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The cluster of a kubeconfig, with the {@code kubectl} of this machine. Its nodes must be able to pull the images. */
 final class GivenMachine implements Machine {
@@ -64,10 +63,8 @@ final class GivenMachine implements Machine {
 
     @Override
     public void close() {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            FileTrees.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

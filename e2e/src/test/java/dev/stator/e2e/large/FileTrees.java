@@ -7,8 +7,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Copies and deletes the directories of stopped stores. */
-final class FileTrees {
+/** Copies and deletes the directories that no process uses. */
+public final class FileTrees {
     private FileTrees() {}
 
     /** Tables, blob files and jars never change, so the copy has hard links to them. */
@@ -25,7 +25,7 @@ final class FileTrees {
         }
     }
 
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -60,7 +60,7 @@ class LargeRepairStoriesTest {
     }
 
     @Test
-    void arcOutsideOfThePartitionOrLeafIsRefused() {
+    void arcTooSmallToDivideOrOutsideOfItsLeafIsRefused() {
         Fence fence = new Fence(1, 1);
         List<Reply> replies = new ArrayList<>();
 

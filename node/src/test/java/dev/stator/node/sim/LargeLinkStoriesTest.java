@@ -54,15 +54,7 @@ class LargeLinkStoriesTest extends LinkStories {
 
     private void awaitInStep(Cluster us) {
         regions.run(10);
-        for (int i = 0;
-                i < 60
-                        && InStepPromise.lagInStep(eu, us)
-                                .filter(lag -> lag < SECONDS)
-                                .isEmpty();
-                i++) {
-            regions.run(1);
-        }
-        assertThat(InStepPromise.lagInStep(eu, us)).as("%s", Regions.seenBy(eu)).isPresent();
+        awaitInStep(eu, us, 60);
     }
 
     private static Key key(int number) {

@@ -159,17 +159,7 @@ class LinkStatusStoriesTest extends LinkStories {
     /** Waits for InStep, but not for so long that a routine comparison would help. */
     private void awaitAllKeys(Cluster from, Cluster to) {
         regions.run(3);
-        for (int i = 0;
-                i < 40
-                        && InStepPromise.lagInStep(from, to)
-                                .filter(lag -> lag < SECONDS)
-                                .isEmpty();
-                i++) {
-            regions.run(1);
-        }
-        assertThat(InStepPromise.lagInStep(from, to))
-                .as("%s", Regions.seenBy(from))
-                .isPresent();
+        awaitInStep(from, to, 40);
         assertThat(KEYS)
                 .allMatch(key -> to.owners(key).stream()
                                 .filter(owner -> !owner.disk()

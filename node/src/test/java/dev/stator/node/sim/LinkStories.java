@@ -1,6 +1,7 @@
 package dev.stator.node.sim;
 
 import static dev.stator.node.kernel.StoreSettings.ConflictResolution.SIBLINGS;
+import static dev.stator.node.sim.Scheduler.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
@@ -56,6 +57,20 @@ abstract class LinkStories {
         }
         assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
         regions.inStep.acknowledged(store, write.key(), (WriteOutcome.Written) outcomes.get(0));
+    }
+
+    void awaitInStep(Cluster from, Cluster to, int secondsMax) {
+        for (int i = 0;
+                i < secondsMax
+                        && InStepPromise.lagInStep(from, to)
+                                .filter(lag -> lag < SECONDS)
+                                .isEmpty();
+                i++) {
+            regions.run(1);
+        }
+        assertThat(InStepPromise.lagInStep(from, to))
+                .as("%s", Regions.seenBy(from))
+                .isPresent();
     }
 
     static List<String> values(Cluster store, Key key) {
