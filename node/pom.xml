@@ -34,6 +34,15 @@
     <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The node serves the description of its API. -->
+      <resource>
+        <directory>../docs</directory>
+        <includes><include>openapi.yaml</include></includes>
+        <targetPath>dev/stator/node/http</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,0 +1,1418 @@
+openapi: 3.0.3
+info:
+  title: Stator
+  version: 1.0.0
+  description: |
+    Stator is a replicated key-value store. Every node answers every request on port 8443, over HTTPS. Clients trust
+    the store's `ca.crt`.
+
+    A key has 1 to 1,024 bytes. A value is any bytes, with a content type. Concurrent writes leave several versions of
+    a key, which a get returns with the status `300`. Merge them, and put the result with the `Stator-Context` of that
+    answer. Most generated clients report a `300` as an error that holds the body and the headers.
+
+    Errors are `application/problem+json`; the schema `Problem` lists their types. A method that is not described here
+    gets `405` with `Allow`, and an unknown path gets `404`. An unknown query parameter gets `400`.
+
+    Later releases may add fields, problem types and other values to answers. For that reason answers list their known
+    values in `x-extensible-enum`, and not in `enum`.
+tags:
+  - name: keys
+    description: These operations read and write keys.
+  - name: cluster
+    description: These operations describe the store and its ring.
+security:
+  - {}
+  - gateway: []
+paths:
+  /v1/keys/{key}:
+    get:
+      operationId: getValue
+      tags: [keys]
+      summary: Get the value of a key
+      description: |
+        The answer is `200` for one version, `300` for several, and `404` for none. Each has a `Stator-Context` for
+        the next write. An `Accept` that names `application/json` or `multipart/mixed` chooses the format of a `300`,
+        and allows a single value of any type.
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+    head:
+      operationId: headValue
+      tags: [keys]
+      summary: Get the headers of a value
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/ValueHead'}
+        '300': {$ref: '#/components/responses/SiblingsHead'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ProblemHead'}
+        '406': {$ref: '#/components/responses/ProblemHead'}
+        '412': {$ref: '#/components/responses/ProblemHead'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+        '504': {$ref: '#/components/responses/ProblemHead'}
+    put:
+      operationId: putValue
+      tags: [keys]
+      summary: Write the value of a key
+      description: |
+        Without `Stator-Context` the put replaces all earlier versions. With one it replaces the versions that the
+        context has seen. The answer is `204`; `200` and `300` need `Prefer: return=representation`.
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Context'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/ContentDigest'
+        - $ref: '#/components/parameters/ReprDigest'
+        - $ref: '#/components/parameters/Digest'
+        - $ref: '#/components/parameters/ContentMd5'
+      requestBody: {$ref: '#/components/requestBodies/Value'}
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Written'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+    delete:
+      operationId: deleteValue
+      tags: [keys]
+      summary: Delete a key
+      description: |
+        Without `Stator-Context` the delete removes all earlier versions. With one it removes the versions that the
+        context has seen. The answer is `204` also for a key that does not exist.
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Context'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Retry'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '204': {$ref: '#/components/responses/Deleted'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+  /v1/keys:
+    get:
+      operationId: listKeys
+      tags: [keys]
+      summary: List keys, or get the key that the query names
+      description: |
+        Without `key` the answer is a page of the keys that have a value, as `application/x-ndjson`. Each line is a
+        `KeyLine`. Until the end of the list, the last line has only `after`: ask for the next page with it and the
+        same `prefix`. A page may be short or empty and still have a cursor. The order is that of the ring, and a list
+        is no snapshot.
+
+        With `key` the request is the same as `getValue`. Only this form takes `version`, `If-Match` and
+        `If-None-Match`, and it does not take `prefix`, `after`, `limit` or `values`.
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Values'
+        - $ref: '#/components/parameters/KeyInsteadOfList'
+        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/KeysOrValue'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+    head:
+      operationId: headKeys
+      tags: [keys]
+      summary: Get the headers of a list, or of the key that the query names
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - $ref: '#/components/parameters/After'
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/Values'
+        - $ref: '#/components/parameters/KeyInsteadOfList'
+        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/KeysOrValueHead'}
+        '300': {$ref: '#/components/responses/SiblingsHead'}
+        '304': {$ref: '#/components/responses/NotModified'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ProblemHead'}
+        '406': {$ref: '#/components/responses/ProblemHead'}
+        '412': {$ref: '#/components/responses/ProblemHead'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+        '504': {$ref: '#/components/responses/ProblemHead'}
+    put:
+      operationId: putValueByQuery
+      tags: [keys]
+      summary: Write the key that the query names
+      description: |
+        The request is the same as `putValue`.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/Context'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/ContentDigest'
+        - $ref: '#/components/parameters/ReprDigest'
+        - $ref: '#/components/parameters/Digest'
+        - $ref: '#/components/parameters/ContentMd5'
+      requestBody: {$ref: '#/components/requestBodies/Value'}
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Written'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '405': {$ref: '#/components/responses/MethodNotAllowed'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+    delete:
+      operationId: deleteValueByQuery
+      tags: [keys]
+      summary: Delete the key that the query names
+      description: |
+        The request is the same as `deleteValue`.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/Context'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Retry'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '204': {$ref: '#/components/responses/Deleted'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '405': {$ref: '#/components/responses/MethodNotAllowed'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+  /v1/batch:
+    post:
+      operationId: runBatch
+      tags: [keys]
+      summary: Run up to 1,000 gets, puts and deletes
+      description: |
+        A batch is not a transaction. Each operation succeeds or fails as its single request would, so check the
+        `status` of every result. Operations on one key run in their order, and the others run concurrently. Two
+        operations must not write the same key. A request has at most 8 MiB.
+
+        Nothing of a batch is applied if its answer is `400`, `413`, `415` or `503`. If no answer arrives, the outcome
+        of every write is unknown: give each write a `writeId`, and send the batch again with `Stator-Retry: true`.
+      parameters:
+        - $ref: '#/components/parameters/Retry'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      requestBody: {$ref: '#/components/requestBodies/Batch'}
+      responses:
+        '200': {$ref: '#/components/responses/BatchResults'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /v1/ring:
+    get:
+      operationId: getRing
+      tags: [cluster]
+      summary: Get the ring and its members
+      parameters:
+        - $ref: '#/components/parameters/Owners'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Ring'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headRing
+      tags: [cluster]
+      summary: Get the headers of the same answer
+      parameters:
+        - $ref: '#/components/parameters/Owners'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Head'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+  /v1/ring/locate/{key}:
+    get:
+      operationId: locateKey
+      tags: [cluster]
+      summary: Get the partition and the owners of a key
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Location'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headLocation
+      tags: [cluster]
+      summary: Get the headers of the same answer
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Head'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+  /v1/ring/locate:
+    get:
+      operationId: locateKeyByQuery
+      tags: [cluster]
+      summary: Get the partition and the owners of the key that the query names
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Location'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headLocationByQuery
+      tags: [cluster]
+      summary: Get the headers of the same answer
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Head'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+  /v1/store:
+    get:
+      operationId: getStore
+      tags: [cluster]
+      summary: Get the name, settings and version of the store
+      parameters:
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Store'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headStore
+      tags: [cluster]
+      summary: Get the headers of the same answer
+      parameters:
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Head'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+  /v1/openapi.yaml:
+    get:
+      operationId: getOpenApi
+      tags: [cluster]
+      summary: Get this description
+      parameters:
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/OpenApi'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    head:
+      operationId: headOpenApi
+      tags: [cluster]
+      summary: Get the headers of the same answer
+      parameters:
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Head'}
+        '400': {$ref: '#/components/responses/ProblemHead'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/ProblemHead'}
+        '414': {$ref: '#/components/responses/ProblemHead'}
+        '417': {$ref: '#/components/responses/ProblemHead'}
+        '431': {$ref: '#/components/responses/ProblemHead'}
+        '500': {$ref: '#/components/responses/ProblemHead'}
+        '501': {$ref: '#/components/responses/ProblemHead'}
+        '503': {$ref: '#/components/responses/ProblemHead'}
+components:
+  securitySchemes:
+    gateway:
+      type: http
+      scheme: bearer
+      description: The store has no login and ignores the token. A gateway in front of the store may require one.
+  parameters:
+    Key:
+      name: key
+      in: path
+      required: true
+      description: |
+        The key has 1 to 1,024 bytes, and is percent-decoded once. `a/b` and `a%2Fb` are the same key. Some clients and
+        proxies rewrite paths with `//`, `.` or `..` as a part, or a `/` at an end: name such keys in the query.
+      schema: {type: string, minLength: 1, maxLength: 1024}
+      example: breakfast
+    KeyInQuery:
+      name: key
+      in: query
+      required: true
+      description: The key has 1 to 1,024 bytes. A `+` is a space, and a plus is `%2B`.
+      schema: {type: string, minLength: 1, maxLength: 1024}
+      example: carts/../7
+    KeyInsteadOfList:
+      name: key
+      in: query
+      description: The answer is the value of this key, and not a list. A `+` is a space, and a plus is `%2B`.
+      schema: {type: string, minLength: 1, maxLength: 1024}
+    Version:
+      name: version
+      in: query
+      description: The answer is this version of the key, or `404` once it is replaced.
+      schema: {type: string}
+    Prefix:
+      name: prefix
+      in: query
+      description: The list has only keys that begin with these bytes.
+      schema: {type: string, maxLength: 1024}
+      example: carts/
+    After:
+      name: after
+      in: query
+      description: The page begins at this cursor, which is in the last line of the previous page.
+      schema: {type: string}
+    Limit:
+      name: limit
+      in: query
+      description: The page has at most this many keys. The default is 1,000, and more than 10,000 count as 10,000.
+      schema: {type: integer, minimum: 1}
+    Values:
+      name: values
+      in: query
+      description: With `true` each line also has the `versions` of its key.
+      schema: {type: boolean}
+    Owners:
+      name: owners
+      in: query
+      description: With `true` the answer also has the owners of each partition.
+      schema: {type: boolean}
+    Context:
+      name: Stator-Context
+      in: header
+      description: The write replaces the versions that this context has seen. It is from an answer about the same key.
+      schema: {type: string}
+    WriteId:
+      name: Stator-Write-Id
+      in: header
+      description: A write that is sent again under the same id is the same write, at any node.
+      schema: {type: string, pattern: '^[!-~]{1,64}$'}
+    Retry:
+      name: Stator-Retry
+      in: header
+      description: |
+        Send `true` with a delete that has a write id and is sent again, or may be. The delete then leaves a tombstone
+        even if the key never existed, so that its other attempts are recognised.
+      schema: {type: boolean}
+    Ttl:
+      name: Stator-Ttl
+      in: header
+      description: The value is deleted after this time, like `90s`, `15m`, `12h` or `30d`, from `1s` to `3650d`.
+      schema: {type: string, pattern: '^[0-9]+(ms|s|m|h|d)$'}
+    Expires:
+      name: Stator-Expires
+      in: header
+      description: |
+        The value is deleted at this time, within the next ten years. The time is RFC 3339 with a zone, an HTTP date, or
+        seconds or milliseconds since 1970. The header is ignored beside `Stator-Ttl`.
+      schema: {type: string}
+    Timeout:
+      name: Stator-Timeout
+      in: header
+      description: The node works on the request for this long, like `500ms`. The default is `5s`, and the limit `10s`.
+      schema: {type: string, pattern: '^0*[1-9][0-9]*(ms|s)$'}
+    Deadline:
+      name: Stator-Deadline
+      in: header
+      description: |
+        After this time the node begins no request and decides no write, and answers `503`. The time is RFC 3339 with a
+        zone, an HTTP date, or seconds or milliseconds since 1970.
+      schema: {type: string}
+    IfMatch:
+      name: If-Match
+      in: header
+      description: |
+        The answer is `412` unless the key has one of these ETags, which include their quotes. `*` matches any value.
+        Two conditional writes at the same moment may both succeed, and are then two versions.
+      schema: {type: string}
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: |
+        If the key has one of these ETags, a read gets `304` and a write `412`. `*` matches any value. A write cannot
+        have both this header and `If-Match`.
+      schema: {type: string}
+    Prefer:
+      name: Prefer
+      in: header
+      description: With `return=representation` the answer is that of a get after the put, if that get finds a value.
+      schema: {type: string}
+    ContentDigest:
+      name: Content-Digest
+      in: header
+      description: |
+        The put gets `400` unless the body has this checksum, like `sha-256=:BASE64:`. The node checks `sha-512`,
+        `sha-256`, `sha` and `md5`.
+      schema: {type: string}
+    ReprDigest:
+      name: Repr-Digest
+      in: header
+      description: The header means the same as `Content-Digest`.
+      schema: {type: string}
+    Digest:
+      name: Digest
+      in: header
+      description: The header means the same as `Content-Digest`.
+      schema: {type: string}
+    ContentMd5:
+      name: Content-MD5
+      in: header
+      description: The put gets `400` unless the body has this MD5, in base64 or hexadecimal digits.
+      schema: {type: string}
+  requestBodies:
+    Value:
+      description: |
+        The body is the value, and may be empty. The store keeps the `Content-Type` with it. The limit is the store's
+        `maxValueBytes`. A `Content-Encoding` gets `415`.
+      required: true
+      content:
+        application/octet-stream:
+          schema: {type: string, format: binary}
+        '*/*':
+          schema: {type: string, format: binary}
+    Batch:
+      required: true
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Batch'}
+          example:
+            operations:
+              - {op: get, key: breakfast}
+              - {op: put, key: lunch, value: c291cA==, contentType: text/plain}
+              - {op: put, key: breakfast, value: dGVh, ifNoneMatch: '*'}
+  headers:
+    ETag:
+      description: The tag identifies the version, or the set of versions, for `If-Match` and `If-None-Match`.
+      required: true
+      schema: {type: string}
+      example: '"6f1c8a3e2d100b5a"'
+    ETagOfKey:
+      description: The answer has the `ETag` if it is about one key.
+      schema: {type: string}
+    LastModified:
+      description: The version was written at this HTTP date.
+      schema: {type: string}
+    StatorContext:
+      description: The context names the versions that the answer has seen. Send it with the next write of the key.
+      required: true
+      schema: {type: string}
+    StatorContextOfKey:
+      description: The answer has the context for the next write if it is that of a read of one key.
+      schema: {type: string}
+    StatorSiblings:
+      description: The key has this many versions.
+      required: true
+      schema: {type: integer, minimum: 0}
+    StatorSiblingsOfKey:
+      description: The answer has the number of versions if it is about one key.
+      schema: {type: integer, minimum: 0}
+    StatorExpires:
+      description: The value is deleted at this HTTP date.
+      schema: {type: string}
+    StatorWrite:
+      description: The write has these copies. A delete of a key that never existed may have none.
+      schema: {type: string}
+      example: owners=2; hinted=0; required=2
+    StatorTime:
+      description: The node's clock shows this many milliseconds since 1970.
+      schema: {type: integer, format: int64}
+    StatorIgnored:
+      description: These parts of the request had no effect. Commas separate their names.
+      schema: {type: string}
+    PreferenceApplied:
+      description: The header is `return=representation` in the answer to a put.
+      schema: {type: string}
+    Link:
+      description: Each link leads to one version. Links that do not fit are left out; the body has all versions.
+      schema: {type: string}
+    Vary:
+      description: The answer depends on `Accept`.
+      schema: {type: string}
+    CacheControl:
+      description: The header is `no-store` for problems, and `no-cache` for all other answers.
+      schema: {type: string}
+    RetryAfter:
+      description: Send the request again after this many seconds.
+      schema: {type: integer, minimum: 0}
+    Allow:
+      description: The path takes these methods.
+      required: true
+      schema: {type: string}
+  responses:
+    Value:
+      description: The body is the value, with the `Content-Type` of its put.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Last-Modified: {$ref: '#/components/headers/LastModified'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Preference-Applied: {$ref: '#/components/headers/PreferenceApplied'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        '*/*':
+          schema: {type: string, format: binary}
+    KeysOrValue:
+      description: |
+        Without `key` the body is `application/x-ndjson`, with a `KeyLine` in each line. With `key` the body is the
+        value, with the `Content-Type` of its put.
+      headers:
+        ETag: {$ref: '#/components/headers/ETagOfKey'}
+        Last-Modified: {$ref: '#/components/headers/LastModified'}
+        Stator-Context: {$ref: '#/components/headers/StatorContextOfKey'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblingsOfKey'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        # One range covers both. Generated clients would otherwise accept only application/x-ndjson, also for values.
+        '*/*':
+          schema: {type: string, format: binary}
+    Siblings:
+      description: The key has several versions. Merge them, and put the result with the `Stator-Context`.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Link: {$ref: '#/components/headers/Link'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Preference-Applied: {$ref: '#/components/headers/PreferenceApplied'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Siblings'}
+        multipart/mixed:
+          schema:
+            type: string
+            format: binary
+            description: |
+              Each part is a version, with `Content-Type`, `Content-Length`, `ETag`, `Last-Modified`, `Stator-Version`,
+              and `Stator-Expires` if it expires. The node sends this format if `Accept` prefers it.
+    NotModified:
+      description: The key still has an ETag of `If-None-Match`.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    Written:
+      description: The value is written.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    Deleted:
+      description: The key is deleted, or did not exist.
+      headers:
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    BatchResults:
+      description: The batch was accepted. Each result has its own `status`.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/BatchResults'}
+    Ring:
+      description: The body is the ring as this node sees it.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Ring'}
+    Location:
+      description: The body names the nodes that hold the key.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/KeyLocation'}
+    Store:
+      description: The body describes the store.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Store'}
+    OpenApi:
+      description: The body is this file.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/yaml:
+          schema: {type: string, format: binary}
+    ValueHead:
+      description: The key has one version.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Last-Modified: {$ref: '#/components/headers/LastModified'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    KeysOrValueHead:
+      description: The list can be read, or the key has one version.
+      headers:
+        ETag: {$ref: '#/components/headers/ETagOfKey'}
+        Last-Modified: {$ref: '#/components/headers/LastModified'}
+        Stator-Context: {$ref: '#/components/headers/StatorContextOfKey'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblingsOfKey'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    SiblingsHead:
+      description: The key has several versions.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Link: {$ref: '#/components/headers/Link'}
+        Vary: {$ref: '#/components/headers/Vary'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    Head:
+      description: A get would succeed.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    ProblemHead:
+      description: A get would have a problem with this status.
+      headers:
+        Stator-Context: {$ref: '#/components/headers/StatorContextOfKey'}
+        Retry-After: {$ref: '#/components/headers/RetryAfter'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    BadRequest:
+      description: The request is malformed (`bad-request`), or does not use TLS (`tls-required`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Unauthorized:
+      description: A gateway in front of the store requires a valid token. The store itself never sends this status.
+    Forbidden:
+      description: A gateway in front of the store forbids the request. The store itself never sends this status.
+    NotFound:
+      description: The key has no value, or not this version (`not-found`).
+      headers:
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    MethodNotAllowed:
+      description: The path does not take the method (`method-not-allowed`). A write needs `key`.
+      headers:
+        Allow: {$ref: '#/components/headers/Allow'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    NotAcceptable:
+      description: The answer has none of the types in `Accept` (`not-acceptable`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    ConditionFailed:
+      description: "`If-Match` or `If-None-Match` does not hold (`condition-failed`)."
+      headers:
+        Stator-Context: {$ref: '#/components/headers/StatorContextOfKey'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    TooLarge:
+      description: The body is too large (`value-too-large`, `batch-too-large`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    TooLong:
+      description: The key or the target is too long (`key-too-long`, `target-too-long`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    UnsupportedMediaType:
+      description: The body is encoded (`content-encoding`), or a batch is not JSON (`content-type`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    ExpectationFailed:
+      description: The request expects something other than `100-continue` (`expectation-failed`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    TooManySiblings:
+      description: The key has too many versions, and the write replaces none (`too-many-siblings`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    HeadersTooLarge:
+      description: The headers have more than 32 KiB (`headers-too-large`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    InternalError:
+      description: The node failed to answer (`internal-error`). The outcome of a write is unknown.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    NotImplemented:
+      description: The body has a transfer coding other than `chunked` (`transfer-coding`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    Unavailable:
+      description: |
+        Nothing was done (`overloaded`, `late`, `not-ready`, `too-few-stores`, `no-coordinator`, `condition-unchecked`,
+        `older-release`). Send the request again after `Retry-After`.
+      headers:
+        Retry-After: {$ref: '#/components/headers/RetryAfter'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    TimedOut:
+      description: Too few nodes answered a read (`quorum-not-met`) or a write (`write-unknown`) in time.
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+    DiskFull:
+      description: Too few nodes have room on their disks (`disk-full`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+  schemas:
+    Problem:
+      type: object
+      description: A problem describes an error (RFC 9457).
+      required: [type, title, status, detail]
+      properties:
+        type: {$ref: '#/components/schemas/ProblemType'}
+        title: {type: string, description: The title is the name of the status.}
+        status: {type: integer, description: The answer has this status.}
+        detail: {type: string, description: The detail tells a person what is wrong.}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        acks: {type: integer, description: This many nodes answered in time.}
+        required: {type: integer, description: The request needs the answers of this many nodes.}
+        siblings: {type: integer, description: The key has this many versions.}
+        deleted: {type: boolean, description: The key is not found because it was deleted.}
+        operation: {type: integer, description: 'The operation with this index, counted from 0, made the batch fail.'}
+      example:
+        type: https://stator.dev/problems/condition-failed
+        title: Precondition Failed
+        status: 412
+        detail: the condition does not hold
+        outcome: not-applied
+    ProblemType:
+      type: string
+      description: |
+        The type is `https://stator.dev/problems/` and one of these names. Treat an unknown type by its status.
+
+        | Name | Status | Meaning |
+        |---|---|---|
+        | `bad-request` | 400 | A header, context, query, field or percent-encoding is malformed. |
+        | `tls-required` | 400 | The request uses HTTP without TLS. |
+        | `not-found` | 404 | The key has no value, or not this version. |
+        | `unknown-path` | 404 | The path does not exist. |
+        | `method-not-allowed` | 405 | The path does not take the method. |
+        | `not-acceptable` | 406 | The answer has none of the types in `Accept`. |
+        | `condition-failed` | 412 | The condition does not hold. |
+        | `value-too-large` | 413 | The value is above the store's `maxValueBytes`. |
+        | `batch-too-large` | 413 | The batch has more than 1,000 operations or 8 MiB. |
+        | `key-too-long` | 414 | The key has more than 1,024 bytes. |
+        | `target-too-long` | 414 | The path and the query have more than 8 KiB. |
+        | `content-encoding` | 415 | The body has a `Content-Encoding`. |
+        | `content-type` | 415 | A batch from a browser is not `application/json`. |
+        | `expectation-failed` | 417 | The request expects something other than `100-continue`. |
+        | `too-many-siblings` | 428 | The key has too many versions. Get it, merge, and put with the context. |
+        | `headers-too-large` | 431 | The headers have more than 32 KiB. |
+        | `internal-error` | 500 | The node failed to answer, and its log says why. |
+        | `transfer-coding` | 501 | The body has a transfer coding other than `chunked`. |
+        | `overloaded` | 503 | The node is handling too many requests or bytes. |
+        | `late` | 503 | The timeout or the deadline ended before the request began. |
+        | `not-ready` | 503 | The node has no ring yet. |
+        | `too-few-stores` | 503 | Too few nodes are in reach for a write. |
+        | `no-coordinator` | 503 | No owner of the key could coordinate the write. |
+        | `condition-unchecked` | 503 | Too few owners answered to check the condition. |
+        | `older-release` | 503 | Some owners run a release that does not know the request. |
+        | `not-run` | 503 | The batch ended before this operation. Send it in another batch. |
+        | `quorum-not-met` | 504 | Too few owners answered the read in time. |
+        | `write-unknown` | 504 | Too few nodes acknowledged the write in time. It may still appear. |
+        | `disk-full` | 507 | Too few nodes have room on their disks. |
+      x-extensible-enum:
+        - https://stator.dev/problems/bad-request
+        - https://stator.dev/problems/tls-required
+        - https://stator.dev/problems/not-found
+        - https://stator.dev/problems/unknown-path
+        - https://stator.dev/problems/method-not-allowed
+        - https://stator.dev/problems/not-acceptable
+        - https://stator.dev/problems/condition-failed
+        - https://stator.dev/problems/value-too-large
+        - https://stator.dev/problems/batch-too-large
+        - https://stator.dev/problems/key-too-long
+        - https://stator.dev/problems/target-too-long
+        - https://stator.dev/problems/content-encoding
+        - https://stator.dev/problems/content-type
+        - https://stator.dev/problems/expectation-failed
+        - https://stator.dev/problems/too-many-siblings
+        - https://stator.dev/problems/headers-too-large
+        - https://stator.dev/problems/internal-error
+        - https://stator.dev/problems/transfer-coding
+        - https://stator.dev/problems/overloaded
+        - https://stator.dev/problems/late
+        - https://stator.dev/problems/not-ready
+        - https://stator.dev/problems/too-few-stores
+        - https://stator.dev/problems/no-coordinator
+        - https://stator.dev/problems/condition-unchecked
+        - https://stator.dev/problems/older-release
+        - https://stator.dev/problems/not-run
+        - https://stator.dev/problems/quorum-not-met
+        - https://stator.dev/problems/write-unknown
+        - https://stator.dev/problems/disk-full
+    Outcome:
+      type: string
+      description: |
+        A failed write is `not-applied` or `unknown`. An unknown write may still appear, so send it again with the same
+        write id, and a delete also as a retry.
+      x-extensible-enum: [not-applied, unknown]
+    Siblings:
+      type: object
+      description: The key has these concurrent versions.
+      required: [siblings]
+      properties:
+        siblings:
+          type: array
+          items: {$ref: '#/components/schemas/Version'}
+    Version:
+      type: object
+      description: A version is one value of a key.
+      required: [contentType, lastModified, value]
+      properties:
+        version: {type: string, description: The name is for the parameter `version`. Lists of keys leave it out.}
+        contentType: {type: string, description: The put had this content type.}
+        lastModified: {type: string, format: date-time, description: The version was written at this time.}
+        expires: {type: string, format: date-time, description: The version is deleted at this time.}
+        size: {type: integer, description: The value has this many bytes. Only the body of a `300` has the field.}
+        value: {type: string, format: byte, description: The value is in base64.}
+      example:
+        version: 6f1c8a3e2d100b5a
+        contentType: text/plain
+        lastModified: '2030-03-04T10:00:00.250Z'
+        value: bWlsaw==
+    KeyLine:
+      type: object
+      description: A line of a list describes a key, or it is the last line and has only `after`.
+      properties:
+        key: {type: string, description: The line has the key as text if the key is UTF-8.}
+        keyBase64: {type: string, format: byte, description: The line has the key in base64 if the key is not UTF-8.}
+        size: {type: integer, format: int64, description: The versions have this many bytes together.}
+        lastModified: {type: string, format: date-time, description: The newest version was written at this time.}
+        siblings: {type: integer, description: The key has this many versions.}
+        versions:
+          type: array
+          description: The line has the versions with `values=true`.
+          items: {$ref: '#/components/schemas/Version'}
+        after: {type: string, description: The next page begins at this cursor.}
+      example: {key: breakfast, size: 4, lastModified: '2030-03-04T10:00:00.250Z', siblings: 1}
+    Batch:
+      type: object
+      description: A batch is a list of independent operations.
+      required: [operations]
+      additionalProperties: false
+      properties:
+        operations:
+          type: array
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/BatchOperation'}
+    BatchOperation:
+      type: object
+      description: |
+        An operation has either `key` or `keyBase64`. A field that does not belong to its `op` makes the batch fail with
+        `400`. The node takes `null` as no field.
+      required: [op]
+      additionalProperties: false
+      properties:
+        op: {type: string, enum: [get, put, delete]}
+        key: {type: string, minLength: 1, maxLength: 1024, description: The key is this text in UTF-8.}
+        keyBase64: {type: string, format: byte, description: The key is these bytes in base64.}
+        value: {type: string, format: byte, description: A put requires its value in base64. It may be empty.}
+        contentType: {type: string, description: A put stores this type. The default is `application/octet-stream`.}
+        ttl: {type: string, description: A put takes the field as `Stator-Ttl`.}
+        expires: {type: string, description: A put takes the field as `Stator-Expires`.}
+        context: {type: string, description: A put or delete takes the field as `Stator-Context`.}
+        writeId: {type: string, description: A put or delete takes the field as `Stator-Write-Id`.}
+        retry: {type: boolean, description: A put or delete takes the field as `Stator-Retry`.}
+        ifMatch: {type: string, description: 'The field is an `etag` or `*`, as in `If-Match`.'}
+        ifNoneMatch: {type: string, description: 'The field is an `etag` or `*`, as in `If-None-Match`.'}
+    BatchResults:
+      type: object
+      description: The results are in the order of the operations.
+      required: [results]
+      properties:
+        results:
+          type: array
+          items: {$ref: '#/components/schemas/BatchResult'}
+      example:
+        results:
+          - status: 200
+            context: AQ...
+            etag: '"6f1c8a3e2d100b5a"'
+            siblings: 1
+            versions:
+              - version: 6f1c8a3e2d100b5a
+                contentType: text/plain
+                lastModified: '2030-03-04T10:00:00.250Z'
+                value: bWlsaw==
+          - status: 204
+            context: AQ...
+            etag: '"3f6e54c44b0e9d35"'
+            siblings: 1
+            write: owners=2; hinted=0; required=2
+          - status: 412
+            type: https://stator.dev/problems/condition-failed
+            title: Precondition Failed
+            detail: the condition does not hold
+            outcome: not-applied
+    BatchResult:
+      type: object
+      description: A result is the answer to one operation. From the status 400 on it has the fields of a `Problem`.
+      required: [status]
+      properties:
+        status: {type: integer, description: The single request would have this status.}
+        context: {type: string, description: Send the context with the next write of the key.}
+        etag: {type: string, description: The tag is for `ifMatch` and `ifNoneMatch`.}
+        siblings: {type: integer, description: The key has this many versions.}
+        write: {type: string, description: 'The write has these copies, as in `Stator-Write`.'}
+        expires: {type: string, format: date-time, description: The value of the put is deleted at this time.}
+        versions:
+          type: array
+          description: A get has one version with the status 200, and several with 300.
+          items: {$ref: '#/components/schemas/Version'}
+        type: {$ref: '#/components/schemas/ProblemType'}
+        title: {type: string, description: The title is the name of the status.}
+        detail: {type: string, description: The detail tells a person what is wrong.}
+        outcome: {$ref: '#/components/schemas/Outcome'}
+        acks: {type: integer, description: This many nodes answered in time.}
+        required: {type: integer, description: The operation needs the answers of this many nodes.}
+        deleted: {type: boolean, description: The key is not found because it was deleted.}
+    Ring:
+      type: object
+      description: The ring assigns the partitions of the keys to the members.
+      required: [epoch, hash, clusterId, 'n', r, w, partitions, members]
+      properties:
+        epoch: {type: integer, format: int64, description: The epoch grows with each change of the ring.}
+        hash: {type: string, description: Equal rings have the same hash.}
+        clusterId: {type: string, description: The id identifies the store.}
+        'n': {type: integer, description: Each key has this many copies.}
+        r: {type: integer, description: A read needs this many answers.}
+        w: {type: integer, description: A write needs this many acknowledgements.}
+        partitions: {type: integer, description: The ring has this many partitions.}
+        members:
+          type: array
+          items: {$ref: '#/components/schemas/Member'}
+        owners:
+          type: array
+          description: With `owners=true` each partition has the names of its owners here, the coordinator first.
+          items:
+            type: array
+            items: {type: string}
+    Member:
+      type: object
+      description: A member is a node of the ring.
+      required: [name, storeId, zone, weight, address, state, reachable, liveness, slow, disk, targetShare, actualShare]
+      properties:
+        name: {type: string}
+        storeId: {type: string, description: The id identifies the data directory of the node.}
+        zone: {type: string}
+        weight: {type: integer, description: The target share is proportional to the weight.}
+        address: {type: string, description: The node serves this API at this URL.}
+        state:
+          type: string
+          description: The state is `ACTIVE`, `LEAVING` or `LEFT`.
+          x-extensible-enum: [ACTIVE, LEAVING, LEFT]
+        reachable: {type: boolean, description: The answering node can reach the member.}
+        liveness:
+          type: string
+          description: The member is `ALIVE`, `SUSPECT` or `DEAD`.
+          x-extensible-enum: [ALIVE, SUSPECT, DEAD]
+        slow: {type: boolean, description: A slow member is asked last.}
+        disk:
+          type: string
+          description: The disk is `ok`, `filling`, `scarce`, `full` or `in_doubt`.
+          x-extensible-enum: [ok, filling, scarce, full, in_doubt]
+        targetShare: {type: number, format: double, description: The member should own this share of the data.}
+        actualShare: {type: number, format: double, description: The member owns this share of the data.}
+    KeyLocation:
+      type: object
+      description: The location names the nodes that hold a key.
+      required: [md5, partition, epoch, owners, fallbacks]
+      properties:
+        md5: {type: string, description: The key has this MD5 in hexadecimal digits.}
+        partition: {type: integer, description: The key is in this partition.}
+        epoch: {type: integer, format: int64, description: The ring has this epoch.}
+        owners:
+          type: array
+          items: {$ref: '#/components/schemas/Replica'}
+        fallbacks:
+          type: array
+          description: These nodes stand in for owners that are down. The list has the first five.
+          items: {$ref: '#/components/schemas/Replica'}
+    Replica:
+      type: object
+      description: A replica is an owner or a fallback of a key.
+      required: [name, storeId, address, up]
+      properties:
+        name: {type: string}
+        storeId: {type: string, description: The id identifies the data directory of the node.}
+        address: {type: string, description: The node serves this API at this URL.}
+        up: {type: boolean, description: The answering node can reach the node.}
+    Store:
+      type: object
+      description: The store has this name and these settings.
+      required: [name, clusterId, settings, version]
+      properties:
+        name: {type: string}
+        clusterId: {type: string, description: The id identifies the store.}
+        settings: {$ref: '#/components/schemas/StoreSettings'}
+        version: {type: string, description: The answering node runs this release.}
+    StoreSettings:
+      type: object
+      required: [replication, partitions, conflictResolution, durability, limits]
+      properties:
+        replication: {$ref: '#/components/schemas/Replication'}
+        partitions: {type: integer, description: The ring has this many partitions.}
+        conflictResolution:
+          type: string
+          description: Concurrent writes are resolved by `Siblings` or `LastWriteWins`.
+          x-extensible-enum: [Siblings, LastWriteWins]
+        durability:
+          type: string
+          description: The durability is `Fsync` or `Buffered`.
+          x-extensible-enum: [Fsync, Buffered]
+        limits: {$ref: '#/components/schemas/Limits'}
+    Replication:
+      type: object
+      required: [factor, readQuorum, writeQuorum, quorum]
+      properties:
+        factor: {type: integer, description: Each key has this many copies.}
+        readQuorum: {type: integer, description: A read needs this many answers.}
+        writeQuorum: {type: integer, description: A write needs this many acknowledgements.}
+        quorum:
+          type: string
+          description: Fallbacks count for a `Sloppy` quorum, and not for a `Strict` one.
+          x-extensible-enum: [Sloppy, Strict]
+    Limits:
+      type: object
+      required: [maxValueBytes, maxSiblings]
+      properties:
+        maxValueBytes: {type: integer, description: A value has at most this many bytes.}
+        maxSiblings: {type: integer, description: A key has at most this many versions.}
