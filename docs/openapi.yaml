@@ -13,8 +13,8 @@ info:
     Errors are `application/problem+json`; the schema `Problem` lists their types. A method that is not described here
     gets `405` with `Allow`, and an unknown path gets `404`. An unknown query parameter gets `400`.
 
-    Later releases may add fields, problem types and other values to answers. For that reason answers list their known
-    values in `x-extensible-enum`, and not in `enum`.
+    Later releases may add fields, problem types and other values to answers. For that reason the schemas of answers
+    allow additional properties, and list their known values in `x-extensible-enum` and not in `enum`.
 tags:
   - name: keys
     description: These operations read and write keys.
@@ -1095,6 +1095,7 @@ components:
       type: object
       description: A problem describes an error (RFC 9457).
       required: [type, title, status, detail]
+      additionalProperties: true
       properties:
         type: {$ref: '#/components/schemas/ProblemType'}
         title: {type: string, description: The title is the name of the status.}
@@ -1188,6 +1189,7 @@ components:
       type: object
       description: The key has these concurrent versions.
       required: [siblings]
+      additionalProperties: true
       properties:
         siblings:
           type: array
@@ -1196,6 +1198,7 @@ components:
       type: object
       description: A version is one value of a key.
       required: [contentType, lastModified, value]
+      additionalProperties: true
       properties:
         version: {type: string, description: The name is for the parameter `version`. Lists of keys leave it out.}
         contentType: {type: string, description: The put had this content type.}
@@ -1211,6 +1214,7 @@ components:
     KeyLine:
       type: object
       description: A line of a list describes a key, or it is the last line and has only `after`.
+      additionalProperties: true
       properties:
         key: {type: string, description: The line has the key as text if the key is UTF-8.}
         keyBase64: {type: string, format: byte, description: The line has the key in base64 if the key is not UTF-8.}
@@ -1257,6 +1261,7 @@ components:
       type: object
       description: The results are in the order of the operations.
       required: [results]
+      additionalProperties: true
       properties:
         results:
           type: array
@@ -1286,6 +1291,7 @@ components:
       type: object
       description: A result is the answer to one operation. From the status 400 on it has the fields of a `Problem`.
       required: [status]
+      additionalProperties: true
       properties:
         status: {type: integer, description: The single request would have this status.}
         context: {type: string, description: Send the context with the next write of the key.}
@@ -1308,6 +1314,7 @@ components:
       type: object
       description: The ring assigns the partitions of the keys to the members.
       required: [epoch, hash, clusterId, 'n', r, w, partitions, members]
+      additionalProperties: true
       properties:
         epoch: {type: integer, format: int64, description: The epoch grows with each change of the ring.}
         hash: {type: string, description: Equal rings have the same hash.}
@@ -1329,6 +1336,7 @@ components:
       type: object
       description: A member is a node of the ring.
       required: [name, storeId, zone, weight, address, state, reachable, liveness, slow, disk, targetShare, actualShare]
+      additionalProperties: true
       properties:
         name: {type: string}
         storeId: {type: string, description: The id identifies the data directory of the node.}
@@ -1355,6 +1363,7 @@ components:
       type: object
       description: The location names the nodes that hold a key.
       required: [md5, partition, epoch, owners, fallbacks]
+      additionalProperties: true
       properties:
         md5: {type: string, description: The key has this MD5 in hexadecimal digits.}
         partition: {type: integer, description: The key is in this partition.}
@@ -1370,6 +1379,7 @@ components:
       type: object
       description: A replica is an owner or a fallback of a key.
       required: [name, storeId, address, up]
+      additionalProperties: true
       properties:
         name: {type: string}
         storeId: {type: string, description: The id identifies the data directory of the node.}
@@ -1379,6 +1389,7 @@ components:
       type: object
       description: The store has this name and these settings.
       required: [name, clusterId, settings, version]
+      additionalProperties: true
       properties:
         name: {type: string}
         clusterId: {type: string, description: The id identifies the store.}
@@ -1387,6 +1398,7 @@ components:
     StoreSettings:
       type: object
       required: [replication, partitions, conflictResolution, durability, limits]
+      additionalProperties: true
       properties:
         replication: {$ref: '#/components/schemas/Replication'}
         partitions: {type: integer, description: The ring has this many partitions.}
@@ -1402,6 +1414,7 @@ components:
     Replication:
       type: object
       required: [factor, readQuorum, writeQuorum, quorum]
+      additionalProperties: true
       properties:
         factor: {type: integer, description: Each key has this many copies.}
         readQuorum: {type: integer, description: A read needs this many answers.}
@@ -1413,6 +1426,7 @@ components:
     Limits:
       type: object
       required: [maxValueBytes, maxSiblings]
+      additionalProperties: true
       properties:
         maxValueBytes: {type: integer, description: A value has at most this many bytes.}
         maxSiblings: {type: integer, description: A key has at most this many versions.}
