@@ -15,6 +15,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A response under construction: status, headers and body. For one request, on one loop. */
 final class Answer {
@@ -38,6 +40,7 @@ final class Answer {
             DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
     private Body body = Body.EMPTY;
     private boolean isShed;
+    private @Nullable Problem problem;
 
     /** Caches must revalidate the answer (RFC 9111 §5.2.2.4), since a write may replace the value at any time. */
     Answer(int status) {
@@ -62,6 +65,20 @@ final class Answer {
     Answer header(CharSequence name, CharSequence value) {
         headers.set(name, value);
         return this;
+    }
+
+    Optional<String> header(CharSequence name) {
+        return Optional.ofNullable(headers.get(name));
+    }
+
+    /** Notes the problem that the body describes. */
+    Answer problem(Problem described) {
+        problem = described;
+        return this;
+    }
+
+    Optional<Problem> problem() {
+        return Optional.ofNullable(problem);
     }
 
     Answer addHeader(CharSequence name, CharSequence value) {

@@ -41,6 +41,14 @@ final class BodyBudget {
         return false;
     }
 
+    /** Grows a share from {@code bytes} to {@code moreBytes}; false, and the share stays, if there is no room. */
+    boolean resize(long bytes, long moreBytes) {
+        give(bytes);
+        boolean hasRoom = hasRoomFor(moreBytes);
+        takeAnyway(hasRoom ? moreBytes : bytes);
+        return hasRoom;
+    }
+
     void takeAnyway(long bytes) {
         taken.addAndGet(bytes < COUNTED_FROM ? 0 : bytes);
     }

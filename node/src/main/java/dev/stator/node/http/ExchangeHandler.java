@@ -118,7 +118,8 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest head) {
-        Incoming next = new Incoming(head, clients.apply(context.channel()), isHttp2, budgets.bodies(), maxValueBytes);
+        Incoming next = new Incoming(
+                head, clients.apply(context.channel()), context.executor(), isHttp2, budgets.bodies(), maxValueBytes);
         if (head.decoderResult().isFailure()) {
             isClosing = true; // the start of the next request is unknown
             gathering = null;

@@ -103,8 +103,11 @@ public final class HttpServer {
         this.budgets = ExchangeHandler.Budgets.of(limits, telemetry);
         ContextToken tokens = new ContextToken(store.settings().clusterId(), gateway::linkedClusterIds);
         KeyResource keys = new KeyResource(gateway, tokens, telemetry);
-        this.router =
-                new Router(keys, new KeyListResource(gateway, store.settings(), keys), new RingResource(view, store));
+        this.router = new Router(
+                keys,
+                new KeyListResource(gateway, store.settings(), keys),
+                new BatchResource(new BatchResource.Means(keys, budgets, maxValueBytes)),
+                new RingResource(view, store));
         Map<EventExecutor, LoopPolls> polls = new HashMap<>();
         at.loops().forEach(loop -> polls.put(loop, new LoopPolls(loop)));
         this.listener = at.bind(channel -> {

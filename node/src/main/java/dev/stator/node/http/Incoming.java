@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
@@ -30,7 +31,9 @@ final class Incoming {
 
     private final HttpRequest head;
     private final Supplier<Requester> client;
+    private final EventExecutor loop;
     private final BodyBudget budget;
+    private final boolean isBatch;
     private final int bytesMax;
     private final long announced;
     private boolean isWaiting;
@@ -42,11 +45,19 @@ final class Incoming {
     private @Nullable Problem problem;
 
     /** Checks the head, and may refuse the request. */
-    Incoming(HttpRequest head, Supplier<Requester> client, boolean isHttp2, BodyBudget budget, int bytesMax) {
+    Incoming(
+            HttpRequest head,
+            Supplier<Requester> client,
+            EventExecutor loop,
+            boolean isHttp2,
+            BodyBudget budget,
+            int maxValueBytes) {
         this.head = head;
         this.client = client;
         this.budget = budget;
-        this.bytesMax = bytesMax;
+        this.loop = loop;
+        this.isBatch = Target.isBatch(head);
+        this.bytesMax = isBatch ? BatchResource.REQUEST_BYTES_MAX : maxValueBytes;
         this.announced = head.decoderResult().isFailure() ? 0 : HttpUtil.getContentLength(head, 0L);
         if (head.decoderResult().isFailure()) {
             refuse(malformed(head.decoderResult().cause()));
@@ -109,6 +120,11 @@ final class Incoming {
 
     HttpRequest head() {
         return head;
+    }
+
+    /** The loop of the connection. */
+    EventExecutor loop() {
+        return loop;
     }
 
     /** Begins to watch the client of a write whose body has arrived. */
@@ -201,10 +217,10 @@ final class Incoming {
     }
 
     private Problem tooLarge(long bytes) {
-        return Problem.of(
-                413,
-                "value-too-large",
-                "a body may have at most " + bytesMax + " bytes, this one has at least " + bytes);
+        String limit = " may have at most " + bytesMax + " bytes, this one has at least " + bytes;
+        return isBatch
+                ? BatchResource.tooLarge("the body of a batch" + limit)
+                : Problem.of(413, "value-too-large", "a body" + limit);
     }
 
     private static Problem headersTooLarge(String reason) {

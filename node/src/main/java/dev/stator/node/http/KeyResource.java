@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -43,11 +44,16 @@ final class KeyResource {
 
     void get(Target.OfKey target, HttpHeaders headers, int timeout, Consumer<Answer> then) throws Refused {
         RequestOptions.requireReadable(headers, tokens, target.key());
+        read(target, headers, timeout, (outcome, answer) -> then.accept(answer));
+    }
+
+    /** Runs a get whose headers are checked. */
+    void read(Target.OfKey target, HttpHeaders headers, int timeout, BiConsumer<ReadOutcome, Answer> then) {
         long started = System.nanoTime();
         gateway.get(target.key(), timeout, outcome -> {
             Answer answer = guarded(false, () -> answer(target, headers, outcome));
             observe(Telemetry.Operation.GET, endingOf(outcome), started);
-            then.accept(answer);
+            then.accept(outcome, answer);
         });
     }
 
@@ -59,10 +65,14 @@ final class KeyResource {
         try {
             return answer.get();
         } catch (RuntimeException bug) {
-            log.error("an answer cannot be created", bug);
-            telemetry.count(Telemetry.Counter.ANSWER_FAILED);
-            return Problem.ofBug(isWrite).answer();
+            return failed(isWrite, bug);
         }
+    }
+
+    Answer failed(boolean isWrite, RuntimeException bug) {
+        log.error("an answer cannot be created", bug);
+        telemetry.count(Telemetry.Counter.ANSWER_FAILED);
+        return Problem.ofBug(isWrite).answer();
     }
 
     private Answer answer(Target.OfKey target, HttpHeaders headers, ReadOutcome outcome) {
@@ -95,28 +105,37 @@ final class KeyResource {
             Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
             throws Refused {
         requireNoVersion(target);
-        Optional<CausalContext> context = RequestOptions.context(headers, tokens, target.key());
-        Condition condition = Preconditions.ofWrite(headers);
-        requireNoEncoding(headers);
-        Checksums.verify(headers, body);
-        long now = System.currentTimeMillis();
-        OptionalLong expires = RequestOptions.expires(headers, now);
-        String storedType = storedType(headers, expires.isPresent());
-        ClientWrite put = ClientWrite.put(target.key(), storedType, body, writeId(headers), context, condition);
-        ClientWrite write = expires.isPresent() ? put.expiringAt(expires.getAsLong(), now) : put;
-        boolean showsValue = RequestOptions.prefersRepresentation(headers);
-        if (showsValue) {
-            RequestOptions.requireAccept(headers); // refuses a bad header before the write
+        ClientWrite write = putOf(target.key(), headers, body);
+        if (!RequestOptions.prefersRepresentation(headers)) {
+            write(write, headers, false, timeout, client, then);
+            return;
         }
+        RequestOptions.requireAccept(headers); // refuses a bad header before the write
         long started = System.nanoTime();
         gateway.write(write, timeout, client, outcome -> {
             observe(Telemetry.Operation.PUT, endingOf(outcome), started);
-            if (showsValue && outcome instanceof WriteOutcome.Written written) {
+            if (outcome instanceof WriteOutcome.Written written) {
                 represent(target, write, headers, remaining(timeout, started), written, then);
             } else {
                 then.accept(guarded(true, () -> answer(write, headers, outcome)));
             }
         });
+    }
+
+    /** Checks the headers of a put, and returns the write that they ask for. */
+    ClientWrite putOf(Key key, HttpHeaders headers, byte[] body) throws Refused {
+        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
+        Condition condition = Preconditions.ofWrite(headers);
+        requireNoEncoding(
+                headers,
+                "the store keeps no Content-Encoding with a value: send the value without one, or name the format in "
+                        + "Content-Type");
+        Checksums.verify(headers, body);
+        long now = System.currentTimeMillis();
+        OptionalLong expires = RequestOptions.expires(headers, now);
+        String storedType = storedType(headers, expires.isPresent());
+        ClientWrite put = ClientWrite.put(key, storedType, body, writeId(headers), context, condition);
+        return expires.isPresent() ? put.expiringAt(expires.getAsLong(), now) : put;
     }
 
     /**
@@ -148,13 +167,30 @@ final class KeyResource {
     void delete(Target.OfKey target, HttpHeaders headers, int timeout, Requester client, Consumer<Answer> then)
             throws Refused {
         requireNoVersion(target);
-        Optional<CausalContext> context = RequestOptions.context(headers, tokens, target.key());
+        write(deleteOf(target.key(), headers), headers, RequestOptions.isRetry(headers), timeout, client, then);
+    }
+
+    /** Checks the headers of a delete, and returns the write that they ask for. */
+    ClientWrite deleteOf(Key key, HttpHeaders headers) throws Refused {
+        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
         Condition condition = Preconditions.ofWrite(headers);
-        ClientWrite write = ClientWrite.delete(target.key(), writeId(headers), context, condition);
-        boolean isRetry = RequestOptions.isRetry(headers);
+        return ClientWrite.delete(key, writeId(headers), context, condition);
+    }
+
+    /** Runs a write whose headers are checked. */
+    void write(
+            ClientWrite write,
+            HttpHeaders headers,
+            boolean isRetry,
+            int timeout,
+            Requester client,
+            Consumer<Answer> then) {
         long started = System.nanoTime();
         Consumer<WriteOutcome> ended = outcome -> {
-            observe(Telemetry.Operation.DELETE, endingOf(outcome), started);
+            observe(
+                    write.isDelete() ? Telemetry.Operation.DELETE : Telemetry.Operation.PUT,
+                    endingOf(outcome),
+                    started);
             then.accept(guarded(true, () -> answer(write, headers, outcome)));
         };
         gateway.write(write, timeout, client, outcome -> {
@@ -178,14 +214,10 @@ final class KeyResource {
         }
     }
 
-    private static void requireNoEncoding(HttpHeaders headers) throws Refused {
+    static void requireNoEncoding(HttpHeaders headers, String refusal) throws Refused {
         String coding = RequestOptions.only(headers, HttpHeaderNames.CONTENT_ENCODING);
         if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding.strip())) {
-            throw new Refused(Problem.of(
-                    415,
-                    "content-encoding",
-                    "the store keeps no Content-Encoding with a value: send the value without one, or name "
-                            + "the format in Content-Type"));
+            throw new Refused(Problem.of(415, "content-encoding", refusal));
         }
     }
 

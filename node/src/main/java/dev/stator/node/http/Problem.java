@@ -56,16 +56,25 @@ record Problem(int status, String type, String detail, Map<String, Object> field
         return fields.containsKey("outcome") ? this : with("outcome", NOT_APPLIED);
     }
 
+    String typeUri() {
+        return "https://stator.dev/problems/" + type;
+    }
+
+    String title() {
+        return HttpResponseStatus.valueOf(status).reasonPhrase();
+    }
+
     Answer answer() {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("type", "https://stator.dev/problems/" + type);
-        body.put("title", HttpResponseStatus.valueOf(status).reasonPhrase());
+        body.put("type", typeUri());
+        body.put("title", title());
         body.put("status", status);
         body.put("detail", detail);
         body.putAll(fields);
         Answer answer = new Answer(status)
                 .header(HttpHeaderNames.CONTENT_TYPE, Headers.PROBLEM_JSON)
                 .header(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
+                .problem(this)
                 .body(Json.bytes(body));
         headers.forEach(answer::header);
         return type.equals(OVERLOADED) ? answer.shed() : answer;

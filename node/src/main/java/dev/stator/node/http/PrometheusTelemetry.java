@@ -104,6 +104,9 @@ public final class PrometheusTelemetry implements Telemetry {
             case DISK_FULL -> "Copies refused since this node's disk is full.";
             case PEER_SLOW -> "How often a live peer was marked as slow or failing.";
             case ANSWER_FAILED -> "Requests not answered correctly because of a bug in the node; stays 0.";
+            case BATCH -> "Batches accepted. Their operations count as requests.";
+            case BATCH_OPERATION_NOT_RUN ->
+                "Operations of batches not run because of the timeout, overload or a full answer.";
             case HTTP2_FLOOD -> "HTTP/2 connections closed because their clients cancelled too many requests.";
             case TREE_DIFFERENCE -> "Keys that differed between owners, repaired by anti-entropy.";
         };

@@ -4,6 +4,10 @@ import dev.stator.node.port.Requester;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -12,12 +16,24 @@ import java.util.function.Consumer;
 final class Router implements Resources {
     private final KeyResource keys;
     private final KeyListResource list;
+    private final BatchResource batches;
     private final RingResource ring;
+    private final byte[] openApi = openApi();
 
-    Router(KeyResource keys, KeyListResource list, RingResource ring) {
+    Router(KeyResource keys, KeyListResource list, BatchResource batches, RingResource ring) {
         this.keys = keys;
         this.list = list;
+        this.batches = batches;
         this.ring = ring;
+    }
+
+    private static byte[] openApi() {
+        try (InputStream file = Router.class.getResourceAsStream("openapi.yaml")) {
+            return Objects.requireNonNull(file, "the build has left out openapi.yaml")
+                    .readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -52,6 +68,8 @@ final class Router implements Resources {
             Preconditions.requireNone(headers);
             Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
             list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
+        } else if (target instanceof Target.OfBatch) {
+            batches.post(request, timeoutMillis(headers, request.waitedMillis()), client(request, deadline), then);
         } else {
             Preconditions.requireNone(headers);
             then.accept(read(target));
@@ -69,6 +87,10 @@ final class Router implements Resources {
             return ring.locate(location.key());
         } else if (target instanceof Target.OfStore) {
             return ring.store();
+        } else if (target instanceof Target.OfOpenApi) {
+            return new Answer(200)
+                    .header(HttpHeaderNames.CONTENT_TYPE, "application/yaml")
+                    .body(openApi);
         }
         throw new IllegalStateException("no such target: " + target);
     }
@@ -86,8 +108,9 @@ final class Router implements Resources {
     private static Target targetOf(HttpMethod method, String uri) throws Refused {
         Target target = Target.of(uri);
         boolean isKey = target instanceof Target.OfKey;
-        if (!isRead(method) && !(isKey && isWrite(method))) {
-            String allowed = isKey ? "GET, HEAD, PUT, DELETE" : "GET, HEAD";
+        boolean isBatch = target instanceof Target.OfBatch;
+        if (isBatch ? !method.equals(HttpMethod.POST) : !isRead(method) && !(isKey && isWrite(method))) {
+            String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, DELETE" : "GET, HEAD";
             throw new Refused(Problem.of(405, "method-not-allowed", method + " is not for this path")
                     .withHeader("allow", allowed));
         }
@@ -102,11 +125,11 @@ final class Router implements Resources {
         return timeout;
     }
 
-    private static boolean isRead(HttpMethod method) {
+    static boolean isRead(HttpMethod method) {
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }
 
-    static boolean isWrite(HttpMethod method) {
+    private static boolean isWrite(HttpMethod method) {
         return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.DELETE);
     }
 

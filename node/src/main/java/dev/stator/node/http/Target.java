@@ -1,6 +1,8 @@
 package dev.stator.node.http;
 
 import dev.stator.ring.Key;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -39,6 +41,13 @@ sealed interface Target {
     /** {@code /v1/store}. */
     record OfStore() implements Target {}
 
+    /** {@code /v1/batch}. */
+    record OfBatch() implements Target {}
+
+    /** {@code /v1/openapi.yaml}. */
+    record OfOpenApi() implements Target {}
+
+    String BATCH = "/v1/batch";
     String KEYS = "/v1/keys/";
     int LIMIT_DEFAULT = 1_000;
     int LIMIT_MAX = 10_000;
@@ -78,10 +87,25 @@ sealed interface Target {
             parameters(query);
             return new OfStore();
         }
+        if (path.equals(BATCH)) {
+            parameters(query);
+            return new OfBatch();
+        }
+        if (path.equals("/v1/openapi.yaml")) {
+            parameters(query);
+            return new OfOpenApi();
+        }
         throw new Refused(Problem.of(
                 404,
                 "unknown-path",
-                "unknown path; keys are at /v1/keys/{key}, the ring at /v1/ring, the store at /v1/store"));
+                "unknown path; keys are at /v1/keys/{key}, the ring at /v1/ring, the store at /v1/store, and "
+                        + "/v1/openapi.yaml describes all paths"));
+    }
+
+    /** Whether the request is a batch, whose body has a limit of its own. */
+    static boolean isBatch(HttpRequest head) {
+        return head.method().equals(HttpMethod.POST)
+                && originForm(head.uri()).split("[?]", 2)[0].equals(BATCH);
     }
 
     /**

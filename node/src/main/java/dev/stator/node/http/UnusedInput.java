@@ -41,7 +41,7 @@ final class UnusedInput {
                 names.add(name);
             }
         }
-        if (request.hasBody() && !method.equals(HttpMethod.PUT)) {
+        if (request.hasBody() && !takesBody(method)) {
             names.add("body");
         }
         if (request.hasTrailers()) {
@@ -56,11 +56,12 @@ final class UnusedInput {
         boolean isPut = method.equals(HttpMethod.PUT);
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
-            case "stator-context", "stator-write-id", "stator-retry" -> !Router.isWrite(method);
-            case "stator-ttl", "content-md5" -> !isPut;
+            case "stator-context", "stator-write-id", "stator-retry" -> Router.isRead(method);
+            case "stator-ttl" -> !isPut;
+            case "content-md5" -> !takesBody(method);
             case "stator-expires" -> !isPut || head.headers().contains(Headers.TTL);
             case "content-digest", "repr-digest", "digest" ->
-                !isPut || Checksums.knownIn(value.toString()).isEmpty();
+                !takesBody(method) || Checksums.knownIn(value.toString()).isEmpty();
             // a program that copies a key may send all headers of the answer back
             case "stator-siblings", "stator-write", "stator-time", "stator-ignored", "last-modified" -> true;
             case "if-modified-since", "if-unmodified-since", "if-range" -> true;
@@ -77,6 +78,10 @@ final class UnusedInput {
                         && onlyOnReads(method, "X-HTTP-Method-Override is not supported: send the method itself");
             default -> isUnknown(method, name);
         };
+    }
+
+    private static boolean takesBody(HttpMethod method) {
+        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST);
     }
 
     private static boolean isUnknown(HttpMethod method, String name) throws Refused {
@@ -109,7 +114,7 @@ final class UnusedInput {
     }
 
     private static boolean onlyOnReads(HttpMethod method, String refusal) throws Refused {
-        if (Router.isWrite(method)) {
+        if (!Router.isRead(method)) {
             throw Refused.badRequest(refusal);
         }
         return true;

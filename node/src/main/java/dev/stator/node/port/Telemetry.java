@@ -89,6 +89,10 @@ public interface Telemetry {
         /** A bug has prevented the answer to a request: stays 0. */
         ANSWER_FAILED,
         /** An HTTP/2 connection was closed, since its client had cancelled too many requests. */
-        HTTP2_FLOOD
+        HTTP2_FLOOD,
+        /** The node has accepted a batch. */
+        BATCH,
+        /** An operation of a batch was not run, for lack of time or room. */
+        BATCH_OPERATION_NOT_RUN
     }
 }
