@@ -11,7 +11,8 @@ info:
     answer. Most generated clients report a `300` as an error that holds the body and the headers.
 
     Errors are `application/problem+json`; the schema `Problem` lists their types. A method that is not described here
-    gets `405` with `Allow`, and an unknown path gets `404`. An unknown query parameter gets `400`.
+    gets `405` with `Allow`, and an unknown path gets `404`. An unknown query parameter gets `400`. The names of
+    headers in answers are in lower case.
 
     Later releases may add fields, problem types and other values to answers. For that reason the schemas of answers
     allow additional properties, and list their known values in `x-extensible-enum` and not in `enum`.
@@ -575,7 +576,7 @@ components:
       name: after
       in: query
       description: The page begins at this cursor, which is in the last line of the previous page.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     Limit:
       name: limit
       in: query
@@ -595,7 +596,7 @@ components:
       name: Stator-Context
       in: header
       description: The write replaces the versions that this context has seen. It is from an answer about the same key.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     WriteId:
       name: Stator-Write-Id
       in: header
@@ -619,7 +620,7 @@ components:
       description: |
         The value is deleted at this time, within the next ten years. The time is RFC 3339 with a zone, an HTTP date, or
         seconds or milliseconds since 1970. The header is ignored beside `Stator-Ttl`.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     Timeout:
       name: Stator-Timeout
       in: header
@@ -631,21 +632,21 @@ components:
       description: |
         After this time the node begins no request and decides no write, and answers `503`. The time is RFC 3339 with a
         zone, an HTTP date, or seconds or milliseconds since 1970.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     IfMatch:
       name: If-Match
       in: header
       description: |
         The answer is `412` unless the key has one of these ETags, which include their quotes. `*` matches any value.
         Two conditional writes at the same moment may both succeed, and are then two versions.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     IfNoneMatch:
       name: If-None-Match
       in: header
       description: |
         If the key has one of these ETags, a read gets `304` and a write `412`. `*` matches any value. A write cannot
         have both this header and `If-Match`.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
     Prefer:
       name: Prefer
       in: header
@@ -672,7 +673,7 @@ components:
       name: Content-MD5
       in: header
       description: The put gets `400` unless the body has this MD5, in base64 or hexadecimal digits.
-      schema: {type: string}
+      schema: {type: string, minLength: 1}
   requestBodies:
     Value:
       description: |
@@ -768,6 +769,8 @@ components:
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
       content:
+        application/octet-stream:
+          schema: {type: string, format: binary}
         '*/*':
           schema: {type: string, format: binary}
     KeysOrValue:
@@ -785,7 +788,9 @@ components:
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
       content:
-        # One range covers both. Generated clients would otherwise accept only application/x-ndjson, also for values.
+        application/octet-stream:
+          schema: {type: string, format: binary}
+        # The range covers lists. If their type stood here, generated clients would accept no other type for values.
         '*/*':
           schema: {type: string, format: binary}
     Siblings:
@@ -1248,7 +1253,12 @@ components:
         op: {type: string, enum: [get, put, delete]}
         key: {type: string, minLength: 1, maxLength: 1024, description: The key is this text in UTF-8.}
         keyBase64: {type: string, format: byte, description: The key is these bytes in base64.}
-        value: {type: string, format: byte, description: A put requires its value in base64. It may be empty.}
+        value:
+          type: string
+          format: byte
+          description: |
+            A put requires its value in base64. It may be empty. Where a generated client takes a string for this field,
+            the caller encodes the value.
         contentType: {type: string, description: A put stores this type. The default is `application/octet-stream`.}
         ttl: {type: string, description: A put takes the field as `Stator-Ttl`.}
         expires: {type: string, description: A put takes the field as `Stator-Expires`.}
