@@ -30,6 +30,11 @@ public final class Answer {
         return body;
     }
 
+    /** Returns the reason for an error in one line: the detail of a node's problem, or what a gateway has said. */
+    public String reason() {
+        return ProblemReader.of(this);
+    }
+
     /** The body as text. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8);

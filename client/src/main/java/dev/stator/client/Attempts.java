@@ -122,6 +122,15 @@ final class Attempts {
         return pause;
     }
 
+    /** Counts attempts that another request has made, and that may have applied the write. */
+    void addMaybeApplied(int attempts) {
+        maybeApplied += attempts;
+    }
+
+    int maybeApplied() {
+        return maybeApplied;
+    }
+
     boolean mayBeApplied() {
         return maybeApplied > 0;
     }

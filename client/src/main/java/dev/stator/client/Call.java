@@ -24,10 +24,14 @@ import org.jspecify.annotations.Nullable;
  * <p>One timer runs: first for the time of one attempt, then, if the attempt continues, until shortly after the
  * deadline. A write tells the node when that timer is due, since a proxy may hide that the client has given up.
  */
-final class Call implements NodeConnections.Waiter, Exchange.Listener {
+final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     /** The default timeout of a node. The client sends a header only for another one. */
     private static final long NODE_TIMEOUT_NANOS = 5_000_000_000L;
 
+    /** A node gets this much less time for a batch than the attempt has, so that its results arrive in time. */
+    private static final long BATCH_ANSWER_NANOS = 250_000_000;
+
+    private final Credentials credentials;
     private final Query query;
     private final Nodes nodes;
     private final EventLoop loop;
@@ -39,28 +43,24 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     private final List<Address> tried = new ArrayList<>(2);
     private Address node;
     private String path;
+    private List<String> login = List.of();
+    private boolean hasRenewedLogin;
     private NodeConnections.@Nullable Connection connection;
     private @Nullable Future<?> timer;
     private long timerDue;
     private volatile boolean isDone;
 
     /** @param done called once, on the loop, with {@link Verdict.Take} or {@link Verdict.GiveUp} */
-    Call(
-            Query query,
-            Nodes nodes,
-            EventLoop loop,
-            Attempts attempts,
-            long now,
-            long timeoutNanos,
-            Consumer<Verdict> done) {
+    Call(Calls shared, Query query, Address first, Attempts attempts, Consumer<Verdict> done) {
+        this.credentials = shared.config().credentials();
         this.query = query;
-        this.nodes = nodes;
-        this.loop = loop;
+        this.nodes = shared.nodes();
+        this.loop = shared.loop();
         this.attempts = attempts;
-        this.start = now;
-        this.timeoutNanos = timeoutNanos;
+        this.start = System.nanoTime();
+        this.timeoutNanos = shared.config().timeout().toNanos();
         this.done = done;
-        this.node = nodes.routing().choose(query.key(), tried);
+        this.node = first;
         this.path = query.path();
     }
 
@@ -73,13 +73,19 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
         }
     }
 
-    /** Any thread. */
-    boolean isDone() {
+    /** The node of the last attempt. */
+    Address node() {
+        return node;
+    }
+
+    @Override
+    public boolean isDone() {
         return isDone;
     }
 
-    /** Ends the call at once, unless it has ended. A node drops a write that it has not decided yet. */
-    void abort(String reason) {
+    /** A node drops a write that it has not decided yet. */
+    @Override
+    public void abort(String reason) {
         if (isDone) {
             return;
         }
@@ -99,12 +105,27 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
     }
 
     private void attempt() {
+        if (!readLogin()) {
+            return;
+        }
         tried.add(node);
         path = query.path();
         long lastWait = Attempts.lastWait(remaining());
         boolean needsAllTime = isWrite() && attempts.isLastChance(); // a deadline that is sent cannot be extended
-        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, Attempts.patience(timeoutNanos)));
+        long patience = Attempts.patience(timeoutNanos) * (isBatch() ? 2 : 1);
+        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, patience));
         nodes.to(node).acquire(this);
+    }
+
+    /** Returns false if the headers for a gateway have no value, which ends the call. */
+    private boolean readLogin() {
+        try {
+            login = credentials.headers();
+            return true;
+        } catch (IllegalStateException e) {
+            abort(String.valueOf(e.getMessage()));
+            return false;
+        }
     }
 
     @Override
@@ -131,6 +152,14 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
             path = KeyPath.of(query.key().orElseThrow()); // the same attempt, for an older node
             nodes.to(node).acquire(this);
             return;
+        }
+        if (answer.status() == 401 && !hasRenewedLogin) {
+            hasRenewedLogin = true;
+            List<String> refused = login;
+            if (readLogin() && !login.equals(refused) && !isDone) { // the token has changed meanwhile
+                nodes.to(node).acquire(this);
+                return;
+            }
         }
         decide(new Attempt.Answered(answer));
     }
@@ -203,6 +232,10 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
         return query.method() != HttpMethod.GET;
     }
 
+    private boolean isBatch() {
+        return query.method() == HttpMethod.POST;
+    }
+
     private long remaining() {
         return Math.max(0, timeoutNanos - (System.nanoTime() - start));
     }
@@ -212,14 +245,12 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
         ByteBuf body = query.body().length == 0 ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(query.body());
         HttpHeaders headers = new DefaultHttpHeaders(false);
         headers.set(HttpHeaderNames.HOST, node.toString());
-        List<String> own = query.headers();
-        for (int i = 0; i < own.size(); i += 2) {
-            headers.add(own.get(i), own.get(i + 1));
-        }
-        if (query.method() == HttpMethod.PUT) {
+        add(headers, query.headers());
+        add(headers, login);
+        if (query.method() == HttpMethod.PUT || isBatch()) {
             headers.set(HttpHeaderNames.CONTENT_LENGTH, query.body().length);
         }
-        if (query.method() == HttpMethod.DELETE && attempts.mayBeApplied()) {
+        if ((query.method() == HttpMethod.DELETE || isBatch()) && attempts.mayBeApplied()) {
             headers.set("stator-retry", true);
         }
         if (isWrite()) {
@@ -227,10 +258,20 @@ final class Call implements NodeConnections.Waiter, Exchange.Listener {
                     .millisAt(node, timerDue)
                     .ifPresent(millis -> headers.set("stator-deadline", Long.toString(millis)));
         }
-        if (timeoutNanos != NODE_TIMEOUT_NANOS || tried.size() > 1) {
+        if (isBatch()) {
+            long left = timerDue - System.nanoTime();
+            headers.set(
+                    "stator-timeout", Math.max(1, Math.max(left / 2, left - BATCH_ANSWER_NANOS) / 1_000_000) + "ms");
+        } else if (timeoutNanos != NODE_TIMEOUT_NANOS || tried.size() > 1) {
             headers.set("stator-timeout", Math.max(1, remaining() / 1_000_000) + "ms");
         }
         return new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, query.method(), path, body, headers, EmptyHttpHeaders.INSTANCE);
+    }
+
+    private static void add(HttpHeaders headers, List<String> namesAndValues) {
+        for (int i = 0; i < namesAndValues.size(); i += 2) {
+            headers.add(namesAndValues.get(i), namesAndValues.get(i + 1));
+        }
     }
 }

@@ -3,25 +3,29 @@ package dev.stator.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The settings of a client.
  *
  * @param endpoints nodes, or the store's Service. The client fetches the ring from them, and uses them where no member
  *     answers
- * @param caPem certificate authority of the store, in PEM; without it, the JVM's authorities are trusted
+ * @param caPem certificate authority of the store, in PEM; without it, those of the JVM and of the system are
+ *     trusted
  * @param timeout time for one operation with all its attempts, at most 10 s. A longer timeout survives longer faults, a
  *     shorter one reports them sooner
  * @param connectionsPerNode the most connections, and so the most pending requests, to one node; further requests wait
  * @param isRingAware whether to send each key to an owner. The client then fetches the ring every 15 seconds. For a
  *     single request that does not pay: any node serves every key
+ * @param credentials for a gateway in front of the store
  */
 public record ClientConfig(
         List<Address> endpoints,
         Optional<String> caPem,
         Duration timeout,
         int connectionsPerNode,
-        boolean isRingAware) {
+        boolean isRingAware,
+        Credentials credentials) {
     public static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
     public ClientConfig {
@@ -37,21 +41,71 @@ public record ClientConfig(
         }
     }
 
+    /** Settings without credentials. */
+    public ClientConfig(
+            List<Address> endpoints,
+            Optional<String> caPem,
+            Duration timeout,
+            int connectionsPerNode,
+            boolean isRingAware) {
+        this(endpoints, caPem, timeout, connectionsPerNode, isRingAware, Credentials.NONE);
+    }
+
     /** Returns the default settings: a timeout of 5 s, up to 64 connections to each node, each key to its owner. */
     public static ClientConfig of(List<Address> endpoints, String caPem) {
         return new ClientConfig(endpoints, Optional.of(caPem), Duration.ofSeconds(5), 64, true);
     }
 
+    /** Returns settings with which all requests go to a gateway, whose authority the system or the JVM trusts. */
+    public static ClientConfig ofGateway(Address gateway) {
+        return new ClientConfig(List.of(gateway), Optional.empty(), Duration.ofSeconds(5), 64, false);
+    }
+
+    /** Returns settings that trust only the authorities in this PEM. */
+    public ClientConfig withCa(String pem) {
+        return new ClientConfig(endpoints, Optional.of(pem), timeout, connectionsPerNode, isRingAware, credentials);
+    }
+
+    /**
+     * Returns settings with which each request carries this header. All requests then go to the endpoints, so that no
+     * other host sees it.
+     *
+     * @param value is asked for each request on the client's event loop, and so must not block. If it throws, the
+     *     request is not sent, and its result has the reason
+     */
+    public ClientConfig withHeader(String name, Supplier<String> value) {
+        return with(credentials.withHeader(name, value));
+    }
+
+    /** Returns settings that send {@code Authorization: Bearer} and this token. See {@link #withHeader}. */
+    public ClientConfig withBearerToken(Supplier<String> token) {
+        return withHeader("Authorization", () -> "Bearer " + token.get().strip());
+    }
+
+    /**
+     * Returns settings that show this certificate to a server that asks for one. All requests then go to the endpoints.
+     *
+     * @param certificatePem the certificate, followed by any intermediate ones
+     * @param keyPem its private key, as PKCS#8 without a password
+     */
+    public ClientConfig withClientCertificate(String certificatePem, String keyPem) {
+        return with(credentials.withCertificate(certificatePem, keyPem));
+    }
+
+    private ClientConfig with(Credentials more) {
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, more);
+    }
+
     public ClientConfig withTimeout(Duration newTimeout) {
-        return new ClientConfig(endpoints, caPem, newTimeout, connectionsPerNode, isRingAware);
+        return new ClientConfig(endpoints, caPem, newTimeout, connectionsPerNode, isRingAware, credentials);
     }
 
     public ClientConfig withConnectionsPerNode(int connections) {
-        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware);
+        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware, credentials);
     }
 
     /** Returns settings with which all requests go to the endpoints. */
     public ClientConfig withoutRing() {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false);
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, credentials);
     }
 }

@@ -24,7 +24,7 @@ final class Nodes {
     private final int connectionsPerNode;
     private final Map<Address, NodeConnections> connections = new HashMap<>();
     private final NodeClocks clocks = new NodeClocks();
-    private final Set<Call> calls = new HashSet<>();
+    private final Set<Pending> calls = new HashSet<>();
     private boolean isClosed;
 
     Nodes(Routing routing, Connecting.Means means, int connectionsPerNode) {
@@ -38,8 +38,8 @@ final class Nodes {
         return routing;
     }
 
-    /** The calls under way, which {@link #close} aborts. */
-    Set<Call> calls() {
+    /** The calls and batched operations under way, which {@link #close} aborts. */
+    Set<Pending> calls() {
         return calls;
     }
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads the reason of a failed request: {@code application/problem+json} (RFC 9457) of a node, or any text of a proxy.
@@ -11,10 +13,17 @@ import java.nio.charset.StandardCharsets;
 final class ProblemReader {
     private static final int REASON_CHARS_MAX = 300;
 
+    private static final Pattern TITLE = Pattern.compile("<title>([^<]+)</title>");
+
     private ProblemReader() {}
 
     /** Returns the reason in one line. */
     static String of(Answer answer) {
+        if (answer.status() == 401) { // without the body, in which a gateway may repeat the token
+            return "401 Unauthorized: the gateway has got no credentials, or does not accept them";
+        } else if (answer.status() == 403) {
+            return "403 Forbidden: the gateway does not allow this request with these credentials";
+        }
         JsonNode problem = parse(answer);
         String detail = problem.path("detail").asText();
         String title = problem.path("title").asText();
@@ -24,7 +33,8 @@ final class ProblemReader {
         if (!title.isEmpty()) {
             return title;
         }
-        String text = answer.text().strip().replaceAll("\\s+", " ");
+        Matcher page = TITLE.matcher(answer.text());
+        String text = (page.find() ? page.group(1) : answer.text()).strip().replaceAll("\\s+", " ");
         String excerpt = text.length() > REASON_CHARS_MAX ? text.substring(0, REASON_CHARS_MAX) + "…" : text;
         return "status " + answer.status() + (excerpt.isEmpty() ? "" : ": " + excerpt);
     }
@@ -44,6 +54,11 @@ final class ProblemReader {
         JsonNode problem = parse(answer);
         return problem.path("type").asText().endsWith("/unknown-path")
                 || problem.path("detail").asText().equals("unknown query parameter 'key'");
+    }
+
+    /** Returns whether a node has not begun an operation of a batch. */
+    static boolean saysNotRun(Answer answer) {
+        return parse(answer).path("type").asText().endsWith("/not-run");
     }
 
     static boolean saysLate(Answer answer) {

@@ -2,6 +2,8 @@ package dev.stator.client;
 
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,13 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
 
     static Query get(Key key) {
         return new Query(Optional.of(key), HttpMethod.GET, KeyPath.target(key), List.of(), NO_BODY);
+    }
+
+    /** Returns the same write, of which an earlier attempt may still arrive. */
+    Query repeated() {
+        List<String> more = new ArrayList<>(headers);
+        Collections.addAll(more, "stator-retry", "true");
+        return new Query(key, method, path, more, body);
     }
 
     static Query get(String path) {

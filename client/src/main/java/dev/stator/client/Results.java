@@ -73,6 +73,10 @@ final class Results {
                     answer.header("stator-write"),
                     take.attempts());
         }
+        // a gateway knows nothing of earlier attempts, and one of them may be among the versions that a 428 counts
+        if (take.attempts() > 1 && (status == 428 || !ProblemReader.saysNotApplied(answer))) {
+            return new WriteResult.Unknown(status, ProblemReader.of(answer));
+        }
         return status == 412
                 ? new WriteResult.ConditionFalse(ProblemReader.of(answer))
                 : new WriteResult.Refused(status, ProblemReader.of(answer));

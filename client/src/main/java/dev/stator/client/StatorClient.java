@@ -12,13 +12,18 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -29,30 +34,34 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javax.net.ssl.SSLException;
+import java.util.function.Supplier;
 
 /**
  * A client of one store. Any thread may call its methods. Failures of the store are results, not exceptions. Functions
  * attached to a future may block: they run one after another on a thread of their own, and on further threads once they
  * have waited for 100 ms. To cancel a future, or to complete it otherwise, gives up its operation. {@link #blocking}
- * returns a client whose methods block.
+ * returns a client whose methods block, and {@link #batching} one that sends its operations in batches.
  *
  * <p>Each key goes to its first owner that is up ({@link Routing}). Failed requests are retried ({@link Attempts}): a
  * write keeps its write id over all attempts, so that nodes recognise a repeated one.
  */
 public final class StatorClient implements AutoCloseable {
+    static final String GIVEN_UP = "the caller has given up";
+
     private static final long RING_SECONDS = 15;
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
-    private final ClientConfig config;
     private final EventLoopGroup group;
     private final EventLoop loop;
     private final HostNames names;
     private final Nodes nodes;
     private final RetryBudget budget = new RetryBudget();
-    private final SplittableRandom random;
+    private final Calls calls;
+    private final BatchingClient batching;
     private final String writeIdPrefix;
     private final AtomicLong writes = new AtomicLong();
     private final CompletableFuture<Boolean> ringKnown = new CompletableFuture<>();
@@ -61,8 +70,7 @@ public final class StatorClient implements AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private StatorClient(ClientConfig config, SslContext tls, HostNames.Lookup lookup, long seed, boolean mayBlock) {
-        this.config = config;
-        this.random = new SplittableRandom(seed);
+
         this.writeIdPrefix = HexFormat.of().toHexDigits(new SplittableRandom(~seed).nextLong()) + "-";
         this.group = group();
         this.loop = group.next();
@@ -78,6 +86,8 @@ public final class StatorClient implements AutoCloseable {
                 new Routing(config.endpoints()),
                 new Connecting.Means(loop, bootstrap, names, tls),
                 config.connectionsPerNode());
+        this.calls = new Calls(config, nodes, loop, new SplittableRandom(seed));
+        this.batching = new BatchingClient(this, new Batcher(calls, () -> true));
     }
 
     /**
@@ -108,25 +118,14 @@ public final class StatorClient implements AutoCloseable {
     }
 
     private static StatorClient open(ClientConfig config, HostNames.Lookup lookup, boolean mayBlock) {
-        StatorClient client = new StatorClient(config, tls(config), lookup, new SecureRandom().nextLong(), mayBlock);
+        StatorClient client =
+                new StatorClient(config, ClientTls.of(config), lookup, new SecureRandom().nextLong(), mayBlock);
         if (config.isRingAware()) {
             client.loop.execute(client::refreshRing);
         } else {
             client.ringKnown.complete(false);
         }
         return client;
-    }
-
-    private static SslContext tls(ClientConfig config) {
-        SslContextBuilder builder = SslContextBuilder.forClient().protocols("TLSv1.3", "TLSv1.2");
-        try {
-            config.caPem()
-                    .map(pem -> new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
-                    .ifPresent(builder::trustManager);
-            return builder.build();
-        } catch (SSLException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("the CA is no certificate in PEM: " + e.getMessage(), e);
-        }
     }
 
     public CompletableFuture<ReadResult> get(Key key) {
@@ -144,6 +143,62 @@ public final class StatorClient implements AutoCloseable {
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
         return send(write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite, callbacks);
+    }
+
+    /** Updates a key, and keeps its content type. See {@link #update(Key, Function, Function, WriteOptions)}. */
+    public CompletableFuture<WriteResult> update(
+            Key key, Function<List<byte[]>, byte[]> merge, Function<Optional<byte[]>, byte[]> change) {
+        return update(key, merge, change, WriteOptions.PLAIN);
+    }
+
+    /**
+     * Reads a key, merges its siblings, changes the value, and writes it with the context of the read. No concurrent
+     * write is lost: it stays as a sibling, which the next update merges. The functions run as callbacks do, and may run
+     * more than once. If one throws, nothing is written, and the future fails.
+     *
+     * @param merge makes one value of several versions, in whichever order they come
+     * @param change gets the present value, or empty if the key has none, and returns the new one
+     * @param options of the put, without a context. Without a content type the value keeps its own; without a TTL it
+     *     does not expire
+     */
+    public CompletableFuture<WriteResult> update(
+            Key key,
+            Function<List<byte[]>, byte[]> merge,
+            Function<Optional<byte[]>, byte[]> change,
+            WriteOptions options) {
+        CompletableFuture<WriteResult> result = new CompletableFuture<>();
+        new Update(key, merge, change, options).run(this, result, 1);
+        return result;
+    }
+
+    /**
+     * Gets any number of keys in batches. Each key has a result of its own, and the timeout applies to each one from the
+     * moment it is sent. {@link BlockingClient#getAll(Iterator, BiConsumer)} takes more keys than fit into memory.
+     *
+     * @return the results, in the order of the keys
+     */
+    public CompletableFuture<Map<Key, ReadResult>> getAll(Collection<Key> keys) {
+        return all(keys, Query::get, Results::ofRead, callbacks);
+    }
+
+    /** Puts any number of values in batches. See {@link #putAll(Map, WriteOptions)}. */
+    public CompletableFuture<Map<Key, WriteResult>> putAll(Map<Key, byte[]> values) {
+        return putAll(values, WriteOptions.PLAIN);
+    }
+
+    /**
+     * Puts any number of values in batches. This is no transaction: each key has a result of its own.
+     *
+     * @param values the arrays themselves are sent: do not change them until the future is complete
+     * @param options of every put
+     */
+    public CompletableFuture<Map<Key, WriteResult>> putAll(Map<Key, byte[]> values, WriteOptions options) {
+        return putAll(values, options, callbacks);
+    }
+
+    /** Deletes any number of keys in batches. This is no transaction: each key has a result of its own. */
+    public CompletableFuture<Map<Key, WriteResult>> deleteAll(Collection<Key> keys) {
+        return all(keys, this::deletion, Results::ofWrite, callbacks);
     }
 
     /**
@@ -167,6 +222,11 @@ public final class StatorClient implements AutoCloseable {
     /** Returns a client whose methods block. */
     public BlockingClient blocking() {
         return new BlockingClient(this);
+    }
+
+    /** Returns a client that gathers single operations into batches. */
+    public BatchingClient batching() {
+        return batching;
     }
 
     /**
@@ -195,13 +255,40 @@ public final class StatorClient implements AutoCloseable {
         return new Query(Optional.of(key), method, KeyPath.target(key), options.headers(writeId), value);
     }
 
-    /** Waits for the result, which needs no thread for callbacks. An interrupt gives up the operation. */
-    <R> R await(Query query, Function<Verdict, R> result) throws InterruptedException {
+    Query deletion(Key key) {
+        return write(HttpMethod.DELETE, key, WriteOptions.PLAIN, Query.NO_BODY);
+    }
+
+    Executor callbacks() {
+        return callbacks;
+    }
+
+    Batcher batcher(BooleanSupplier hasRoom) {
+        return new Batcher(calls, hasRoom);
+    }
+
+    void requireOpen() {
+        if (isClosed.get()) {
+            throw new IllegalStateException("the client is closed");
+        }
+    }
+
+    void requireMayBlock() {
         if (loop.inEventLoop()) {
             throw new IllegalStateException(
                     "a callback on the client's event loop must not block: use StatorClient.open");
         }
-        CompletableFuture<R> future = send(query, result, Runnable::run);
+    }
+
+    /** Waits for the result, which needs no thread for callbacks. An interrupt gives up the operation. */
+    <R> R await(Query query, Function<Verdict, R> result) throws InterruptedException {
+        return await(completer -> send(query, result, completer));
+    }
+
+    /** @param operation begins the operation, whose future the given executor completes */
+    <R> R await(Function<Executor, CompletableFuture<R>> operation) throws InterruptedException {
+        requireMayBlock();
+        CompletableFuture<R> future = operation.apply(Runnable::run);
         try {
             return future.get();
         } catch (ExecutionException e) {
@@ -212,23 +299,66 @@ public final class StatorClient implements AutoCloseable {
     }
 
     private <R> CompletableFuture<R> send(Query query, Function<Verdict, R> result, Executor completer) {
+        return start(done -> begin(query, done), result, completer);
+    }
+
+    /** @param work runs on the loop, and reports its end to the consumer that it gets */
+    <R> CompletableFuture<R> start(
+            Function<Consumer<Verdict>, Pending> work, Function<Verdict, R> result, Executor completer) {
         CompletableFuture<R> future = new CompletableFuture<>();
-        Runnable start = () -> {
-            Call call = begin(query, verdict -> future.completeAsync(() -> result.apply(verdict), completer));
+        startOnLoop(() -> {
+            Pending pending = work.apply(verdict -> future.completeAsync(() -> result.apply(verdict), completer));
             future.whenComplete((value, failure) -> {
-                if (!call.isDone()) {
-                    onLoop(() -> call.abort("the caller has given up"));
+                if (!pending.isDone()) {
+                    onLoop(() -> pending.abort(GIVEN_UP));
                 }
             });
-        };
-        if (isClosed.get() || !onLoop(start)) {
-            throw new IllegalStateException("the client is closed");
-        }
+        });
         return future;
     }
 
+    CompletableFuture<Map<Key, WriteResult>> putAll(Map<Key, byte[]> values, WriteOptions options, Executor completer) {
+        Map<Key, byte[]> copy = new LinkedHashMap<>(values);
+        copy.values().forEach(value -> Objects.requireNonNull(value, "a value is null"));
+        Function<Key, Query> put = key -> write(HttpMethod.PUT, key, options, Objects.requireNonNull(copy.get(key)));
+        return all(copy.keySet(), put, Results::ofWrite, completer);
+    }
+
+    <R> CompletableFuture<Map<Key, R>> all(
+            Collection<Key> keys, Function<Key, Query> query, Function<Verdict, R> result, Executor completer) {
+        List<Key> distinct = List.copyOf(new LinkedHashSet<>(keys));
+        Map<Key, Verdict> verdicts = new HashMap<>();
+        Supplier<Map<Key, R>> results = () -> {
+            Map<Key, R> inOrder = new LinkedHashMap<>();
+            distinct.forEach(key -> inOrder.put(key, result.apply(Objects.requireNonNull(verdicts.remove(key)))));
+            return inOrder;
+        };
+        CompletableFuture<Map<Key, R>> future = new CompletableFuture<>();
+        Iterator<Query> queries = distinct.stream().map(query).iterator();
+        Bulk bulk = new Bulk(this, queries, verdicts::put, this::later, () -> future.completeAsync(results, completer));
+        future.whenComplete((value, failure) -> bulk.abort());
+        startOnLoop(bulk::fill);
+        return future;
+    }
+
+    private void startOnLoop(Runnable task) {
+        requireOpen();
+        if (!onLoop(task)) {
+            throw new IllegalStateException("the client is closed");
+        }
+    }
+
+    /** Runs a task after the present one of the loop; at once if the loop is ending. */
+    private void later(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            task.run();
+        }
+    }
+
     /** Returns false if the loop has ended. */
-    private boolean onLoop(Runnable task) {
+    boolean onLoop(Runnable task) {
         try {
             if (loop.inEventLoop()) {
                 task.run();
@@ -243,10 +373,8 @@ public final class StatorClient implements AutoCloseable {
 
     private Call begin(Query query, Consumer<Verdict> done) {
         budget.earn();
-        long now = System.nanoTime();
-        long timeout = config.timeout().toNanos();
-        Attempts attempts = new Attempts(now + timeout, nodes.routing().nodes().size(), budget, random);
-        Call call = new Call(query, nodes, loop, attempts, now, timeout, done);
+        Call call =
+                new Call(calls, query, nodes.routing().choose(query.key(), List.of()), calls.attempts(budget), done);
         call.run();
         return call;
     }

@@ -22,8 +22,8 @@ public sealed interface WriteResult {
     record ConditionFalse(String reason) implements WriteResult {}
 
     /**
-     * The request is invalid: too large, with a foreign context, or with too many siblings. It was not applied, and a
-     * retry fails too.
+     * The request is invalid: too large, with a foreign context, or with too many siblings. Or a gateway does not allow
+     * it (401, 403). It was not applied, and a retry fails too.
      */
     record Refused(int status, String reason) implements WriteResult {}
 

@@ -112,6 +112,10 @@ final class FakeNode implements AutoCloseable {
         return asked.stream().filter(one -> one.path().startsWith("/v1/keys/")).toList();
     }
 
+    List<Asked> batches() {
+        return asked.stream().filter(one -> one.path().equals("/v1/batch")).toList();
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         Map<String, String> headers = new HashMap<>();
         exchange.getRequestHeaders()

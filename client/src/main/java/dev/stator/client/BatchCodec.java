@@ -1,0 +1,143 @@
+package dev.stator.client;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Turns single requests into one batch, and its results into the answers that they would have got (docs/API.md). So the
+ * rest of the client treats both alike. Pure.
+ */
+final class BatchCodec {
+    private static final Map<String, String> FIELDS = Map.of(
+            "content-type", "contentType",
+            "stator-context", "context",
+            "stator-write-id", "writeId",
+            "stator-ttl", "ttl",
+            "if-match", "ifMatch",
+            "if-none-match", "ifNoneMatch");
+
+    private static final Map<String, String> HEADERS =
+            Map.of("context", "stator-context", "etag", "etag", "siblings", "stator-siblings", "write", "stator-write");
+
+    private BatchCodec() {}
+
+    /** Returns about how many bytes a request takes in a batch. */
+    static int bytesOf(Query query) {
+        long bytes = (query.key().orElseThrow().bytes().length + (long) query.body().length) * 4 / 3 + 64;
+        for (String text : query.headers()) {
+            bytes += text.length();
+        }
+        return (int) Math.min(bytes, Integer.MAX_VALUE);
+    }
+
+    static Query request(List<Query> queries) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream(
+                queries.stream().mapToInt(BatchCodec::bytesOf).sum());
+        try (JsonGenerator json = Results.JSON.getFactory().createGenerator(body)) {
+            json.writeStartObject();
+            json.writeArrayFieldStart("operations");
+            for (Query query : queries) {
+                write(query, json);
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException("an array takes all bytes", e);
+        }
+        List<String> headers = List.of("content-type", "application/json");
+        return new Query(queries.get(0).key(), HttpMethod.POST, "/v1/batch", headers, body.toByteArray());
+    }
+
+    private static void write(Query query, JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("op", query.method().name().toLowerCase(Locale.ROOT));
+        writeBase64("keyBase64", query.key().orElseThrow().bytes(), json);
+        if (query.method() == HttpMethod.PUT) {
+            writeBase64("value", query.body(), json);
+        }
+        boolean isRetry = false;
+        for (int i = 0; i < query.headers().size(); i += 2) {
+            String header = query.headers().get(i);
+            boolean isOfPuts = header.equals("content-type") || header.equals("stator-ttl");
+            if (header.equals("stator-retry")) {
+                isRetry = true;
+            } else if (query.method() == HttpMethod.PUT || !isOfPuts) { // a single delete ignores these
+                json.writeStringField(
+                        Objects.requireNonNull(FIELDS.get(header), header),
+                        query.headers().get(i + 1));
+            }
+        }
+        if (isRetry && query.method() == HttpMethod.DELETE) {
+            json.writeBooleanField("retry", true);
+        }
+        json.writeEndObject();
+    }
+
+    /** Java's codec is several times faster than Jackson's. */
+    private static void writeBase64(String field, byte[] bytes, JsonGenerator json) throws IOException {
+        byte[] encoded = Base64.getEncoder().encode(bytes);
+        json.writeFieldName(field);
+        json.writeRawUTF8String(encoded, 0, encoded.length);
+    }
+
+    /** Returns an answer for each of {@code count} operations; empty if this is no answer to such a batch. */
+    static Optional<List<Answer>> answers(Answer batch, int count) {
+        try {
+            List<Answer> answers = new ArrayList<>(count);
+            for (JsonNode result : Results.JSON.readTree(batch.body()).path("results")) {
+                answers.add(answer(result));
+            }
+            return answers.size() == count ? Optional.of(answers) : Optional.empty();
+        } catch (IOException | DateTimeException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Netty 4.1 has no other way to leave out the validation
+    private static Answer answer(JsonNode result) throws IOException {
+        int status = result.required("status").asInt();
+        HttpHeaders headers = new DefaultHttpHeaders(false);
+        HEADERS.forEach((field, header) -> {
+            if (result.has(field)) {
+                headers.set(header, result.get(field).asText());
+            }
+        });
+        byte[] body = Query.NO_BODY;
+        if (status == 200) {
+            JsonNode version = result.required("versions").required(0);
+            headers.set("content-type", version.required("contentType").asText());
+            headers.set("last-modified", date(version.required("lastModified"), 0));
+            if (version.has("expires")) {
+                headers.set("stator-expires", date(version.get("expires"), 999)); // rounded up, as nodes do
+            }
+            body = Base64.getDecoder().decode(version.required("value").asText());
+        } else if (status == 300) {
+            body = Results.JSON.writeValueAsBytes(Map.of("siblings", result.required("versions")));
+        } else if (status >= 400) {
+            headers.set("content-type", "application/problem+json");
+            body = Results.JSON.writeValueAsBytes(result);
+        }
+        return new Answer(status, headers, body);
+    }
+
+    private static String date(JsonNode time, int addedMillis) {
+        return DateFormatter.format(Date.from(Instant.parse(time.asText()).plusMillis(addedMillis)));
+    }
+}

@@ -1,0 +1,335 @@
+package dev.stator.client;
+
+import dev.stator.ring.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends operations in batches:
+ *
+ * <ol>
+ *   <li>An operation waits for the earlier ones on its key, and then in the queue of the key's owner. Its timeout begins
+ *       when it is sent.
+ *   <li>Each node has a few batches under way, and the next one takes what has gathered meanwhile. Since that bounds
+ *       the load, the client's {@link RetryBudget} does not apply.
+ *   <li>A batch without results is tried again as a whole, by its {@link Call}. If that fails, so does the queue.
+ *   <li>An operation whose result is an error is tried again as its own {@link Attempts} decide. One that was not run
+ *       while others were starts anew.
+ *   <li>Large values go as single requests. So do the operations of a batch that is refused: by an older node, by a
+ *       gateway, or because one of them is malformed.
+ * </ol>
+ *
+ * All methods run on one loop.
+ */
+final class Batcher {
+    static final int OPERATIONS_MAX = 100;
+
+    /** Below the 1 MiB that nginx accepts by default. */
+    static final int BYTES_MAX = 512 << 10;
+
+    static final int BATCHES_AT_ONCE = 2;
+    private static final int SINGLES_AT_ONCE = 16;
+    private static final int OPERATION_BYTES_MAX = BYTES_MAX / 4;
+
+    /** How long a node gets single requests after it has refused a batch. It may be upgraded meanwhile. */
+    private static final long UNBATCHED_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final Calls calls;
+    private final BooleanSupplier hasRoom;
+    private final Map<Address, NodeQueue> queues = new HashMap<>();
+
+    /** The operations that have not ended. Only the first one of each key is queued or sent. */
+    private final Map<Key, Deque<Operation>> byKey = new HashMap<>();
+
+    private boolean isSendDue;
+
+    /** @param hasRoom whether the caller can take more results; it calls {@link #sendSoon} when that changes */
+    Batcher(Calls calls, BooleanSupplier hasRoom) {
+        this.calls = calls;
+        this.hasRoom = hasRoom;
+    }
+
+    /** @param done called once, with {@link Verdict.Take} or {@link Verdict.GiveUp} */
+    Pending add(Query query, Consumer<Verdict> done) {
+        Operation operation = new Operation(query, done);
+        Deque<Operation> ofKey = byKey.computeIfAbsent(operation.key(), key -> new ArrayDeque<>(1));
+        ofKey.add(operation);
+        calls.nodes().calls().add(operation);
+        if (calls.nodes().isClosed()) {
+            operation.abort(Nodes.CLOSED);
+        } else if (ofKey.size() == 1) {
+            operation.enqueue();
+        }
+        return operation;
+    }
+
+    /** Gives up all operations. */
+    void abort(String reason) {
+        byKey.values().stream().flatMap(Deque::stream).toList().forEach(operation -> operation.abort(reason));
+    }
+
+    /** Sends after the tasks that wait on the loop, so that their operations join the same batch. */
+    void sendSoon() {
+        if (!isSendDue && !calls.nodes().isClosed()) {
+            isSendDue = true;
+            calls.loop().execute(() -> {
+                isSendDue = false;
+                List.copyOf(queues.values()).forEach(NodeQueue::send);
+                queues.values().removeIf(NodeQueue::isUnused);
+            });
+        }
+    }
+
+    /** The operations that go to one node. */
+    private final class NodeQueue {
+        private final Address node;
+        private final Deque<Operation> forBatches = new ArrayDeque<>();
+        private final Deque<Operation> forSingles = new ArrayDeque<>();
+        private int batches;
+        private int singles;
+        private long unbatchedUntil = System.nanoTime();
+
+        NodeQueue(Address node) {
+            this.node = node;
+        }
+
+        boolean isUnused() {
+            return batches + singles + forBatches.size() + forSingles.size() == 0 && takesBatches();
+        }
+
+        private boolean takesBatches() {
+            return System.nanoTime() - unbatchedUntil >= 0;
+        }
+
+        void send() {
+            if (!takesBatches()) {
+                forSingles.addAll(forBatches);
+                forBatches.clear();
+            }
+            while (batches < BATCHES_AT_ONCE && !forBatches.isEmpty() && hasRoom.getAsBoolean()) {
+                sendBatch(nextBatch());
+            }
+            while (singles < SINGLES_AT_ONCE && !forSingles.isEmpty() && hasRoom.getAsBoolean()) {
+                sendSingle(forSingles.remove());
+            }
+        }
+
+        /** The node may have gone down while the operations waited. */
+        private Address first(Query query) {
+            Routing routing = calls.nodes().routing();
+            return routing.isDown(node) ? routing.choose(query.key(), List.of()) : node;
+        }
+
+        private List<Operation> nextBatch() {
+            List<Operation> batch = new ArrayList<>();
+            int bytes = 0;
+            while (!forBatches.isEmpty() && batch.size() < OPERATIONS_MAX && bytes < BYTES_MAX) {
+                Operation operation = forBatches.remove();
+                if (!operation.isDone()) {
+                    batch.add(operation);
+                    bytes += operation.bytes;
+                }
+            }
+            return batch;
+        }
+
+        private void sendSingle(Operation operation) {
+            if (operation.isDone()) {
+                return;
+            }
+            singles++;
+            operation.beginTimeout();
+            Call call = new Call(calls, operation.query, first(operation.query), operation.attempts, verdict -> {
+                singles--;
+                operation.call = null;
+                operation.end(verdict);
+                if (verdict instanceof Verdict.GiveUp end && end.status() == 0 && !operation.isAborted) {
+                    dismiss(end);
+                }
+                sendSoon();
+            });
+            operation.call = call;
+            call.run();
+        }
+
+        private void sendBatch(List<Operation> batch) {
+            if (batch.isEmpty()) {
+                return;
+            }
+            batches++;
+            Query request =
+                    BatchCodec.request(batch.stream().map(Operation::begin).toList());
+            Call call = new Call(calls, request, first(request), calls.attempts(new RetryBudget()), verdict -> {
+                batches--;
+                ended(batch, verdict);
+                sendSoon();
+            });
+            batch.forEach(operation -> operation.call = call);
+            call.run();
+        }
+
+        private void ended(List<Operation> batch, Verdict verdict) {
+            Address answering = Objects.requireNonNull(batch.get(0).call).node();
+            int unanswered = verdict instanceof Verdict.Take take
+                    ? take.attempts() - 1
+                    : ((Verdict.GiveUp) verdict).maybeApplied() ? 1 : 0;
+            for (Operation operation : batch) {
+                operation.call = null;
+                operation.attempts.addMaybeApplied(unanswered);
+            }
+            if (verdict instanceof Verdict.Take take) {
+                answered(batch, take.answer(), answering);
+            } else if (batch.stream().anyMatch(operation -> operation.isAborted)) {
+                batch.forEach(Operation::enqueue);
+            } else {
+                Verdict.GiveUp end = (Verdict.GiveUp) verdict;
+                batch.forEach(operation -> operation.giveUp(end.status(), end.reason()));
+                dismiss(end);
+            }
+        }
+
+        private void answered(List<Operation> batch, Answer answer, Address answering) {
+            Optional<List<Answer>> results =
+                    answer.status() == 200 ? BatchCodec.answers(answer, batch.size()) : Optional.empty();
+            if (results.isPresent()) {
+                boolean hasProgress = results.get().stream().anyMatch(result -> result.status() < 500);
+                for (int i = 0; i < batch.size(); i++) {
+                    batch.get(i).answered(results.get().get(i), answering, hasProgress);
+                }
+            } else if (answer.status() == 401) {
+                batch.forEach(operation -> operation.answered(answer, answering, false));
+            } else {
+                batch.forEach(operation -> operation.attempts.addMaybeApplied(answer.status() < 300 ? 1 : 0));
+                forSingles.addAll(batch);
+                if (answer.status() != 400) {
+                    unbatchedUntil = System.nanoTime() + UNBATCHED_NANOS;
+                }
+            }
+        }
+
+        /** Fails the operations that wait: a request has tried all nodes for the whole timeout. */
+        private void dismiss(Verdict.GiveUp end) {
+            List<Operation> waiting = new ArrayList<>(forBatches);
+            waiting.addAll(forSingles);
+            forBatches.clear();
+            forSingles.clear();
+            waiting.forEach(operation -> operation.giveUp(end.status(), end.reason()));
+        }
+    }
+
+    private final class Operation implements Pending {
+        private final Query query;
+        private final int bytes;
+        private final Consumer<Verdict> done;
+        private final List<Address> tried = new ArrayList<>(0);
+        private Attempts attempts = calls.attempts(new RetryBudget());
+        private boolean isTimed; // whether its timeout has begun
+        private @Nullable Call call;
+        private boolean isAborted;
+        private volatile boolean isDone;
+
+        Operation(Query query, Consumer<Verdict> done) {
+            this.query = query;
+            this.bytes = BatchCodec.bytesOf(query);
+            this.done = done;
+        }
+
+        Key key() {
+            return query.key().orElseThrow();
+        }
+
+        void enqueue() {
+            if (isDone || isAborted) {
+                return;
+            }
+            NodeQueue queue =
+                    queues.computeIfAbsent(calls.nodes().routing().choose(query.key(), tried), NodeQueue::new);
+            Deque<Operation> line = bytes > OPERATION_BYTES_MAX ? queue.forSingles : queue.forBatches;
+            if (isTimed) {
+                line.addFirst(this);
+            } else {
+                line.addLast(this);
+            }
+            sendSoon();
+        }
+
+        /** Returns what a batch is to carry. */
+        Query begin() {
+            if (!isTimed) {
+                beginTimeout();
+            }
+            return attempts.mayBeApplied() ? query.repeated() : query;
+        }
+
+        void beginTimeout() {
+            int earlier = attempts.maybeApplied();
+            attempts = calls.attempts(new RetryBudget());
+            attempts.addMaybeApplied(earlier);
+            isTimed = true;
+        }
+
+        void answered(Answer answer, Address node, boolean hasBatchProgress) {
+            if (isDone) {
+                return; // a callback of another operation has aborted this one
+            }
+            if (answer.status() == 503 && hasBatchProgress && ProblemReader.saysNotRun(answer)) {
+                enqueue();
+                isTimed = false;
+                return;
+            }
+            Verdict verdict = attempts.after(new Attempt.Answered(answer), System.nanoTime());
+            if (verdict instanceof Verdict.TryAgain again) {
+                tried.add(node);
+                calls.loop().schedule(this::enqueue, again.delayNanos(), TimeUnit.NANOSECONDS);
+            } else {
+                end(verdict);
+            }
+        }
+
+        @Override
+        public boolean isDone() {
+            return isDone;
+        }
+
+        /** A node drops a write only with its whole batch, so the other operations of that are sent again. */
+        @Override
+        public void abort(String reason) {
+            isAborted = true;
+            if (call != null) {
+                call.abort(reason);
+            }
+            giveUp(0, reason);
+        }
+
+        void giveUp(int status, String reason) {
+            end(attempts.giveUp(status, reason));
+        }
+
+        void end(Verdict verdict) {
+            if (isDone) {
+                return;
+            }
+            isDone = true;
+            calls.nodes().calls().remove(this);
+            Deque<Operation> ofKey = Objects.requireNonNull(byKey.get(key()));
+            boolean wasFirst = ofKey.peek() == this;
+            ofKey.remove(this);
+            if (ofKey.isEmpty()) {
+                byKey.remove(key());
+            } else if (wasFirst) {
+                ofKey.element().enqueue();
+            }
+            done.accept(verdict);
+        }
+    }
+}
