@@ -1,8 +1,8 @@
 # Gets, puts and deletes one key with curl, in less time than a JVM needs to start. The launcher reads this file.
 #
 # It ends the launcher only when the request has succeeded, or the key has no value. In all other cases it returns, and the
-# program handles the whole command. It leaves alone what curl and the program might understand differently: other options, text that
-# is not ASCII, and authorities that the operating system trusts.
+# program handles the whole command. It leaves alone what curl and the program might understand differently: other options, a token,
+# text that is not ASCII, and authorities that the operating system trusts.
 #
 # A node gets a quarter of the 5 s that a command has. The program gets the rest ("words"), and the id of a write that was sent
 # without a clear answer ("options"), so that the write takes effect once.
@@ -77,7 +77,7 @@ quick() {
 quick_nodes() {
   local line runs=''
   if [ -n "$endpoint" ]; then
-    [ -n "$ca" ] && [ -z "$data" ] && [[ $endpoint =~ ^https://[a-zA-Z0-9.-]+(:[0-9]+)?$ ]] || return 1
+    [ -n "$ca" ] && [ -z "$data${STATOR_TOKEN:-}" ] && [[ $endpoint =~ ^https://[a-zA-Z0-9.-]+(:[0-9]+)?$ ]] || return 1
     nodes=("$endpoint")
     [ -n "${BASH_REMATCH[1]:-}" ] || nodes=("$endpoint:8443")
     return 0

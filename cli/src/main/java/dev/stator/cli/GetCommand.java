@@ -15,7 +15,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +52,8 @@ import picocli.CommandLine.Parameters;
             "  stator put cart 'milk, tea' --context \"$(stator get cart --context)\""
         })
 final class GetCommand extends Subcommand {
+    private static final long HELD_BYTES_MAX = 64 << 20;
+
     @Parameters(arity = "1..*", paramLabel = "KEY", description = "The key, 1 to 1024 bytes.")
     private List<String> keys = List.of();
 
@@ -73,13 +80,45 @@ final class GetCommand extends Subcommand {
         }
         List<KeyArgument> wanted = KeyArgument.all(keys);
         try (StatorClient client = store.client()) {
-            int exit = 0;
+            List<Key> resolved = new ArrayList<>();
             for (KeyArgument argument : wanted) {
-                Key key = argument.resolve(client, terminal());
-                exit = Math.max(exit, print(argument.word(), client.blocking().get(key)));
+                resolved.add(argument.resolve(client, terminal()));
+            }
+            Map<Key, ReadResult> batched = isOfSeveral() ? batched(client, resolved) : Map.of();
+            int exit = 0;
+            for (int i = 0; i < wanted.size(); i++) {
+                ReadResult result = batched.get(resolved.get(i));
+                exit = Math.max(
+                        exit,
+                        print(
+                                wanted.get(i).word(),
+                                result != null ? result : client.blocking().get(resolved.get(i))));
             }
             return exit;
         }
+    }
+
+    /** Gets keys in batches. Results come in any order, so those that do not fit into memory are left for later. */
+    private static Map<Key, ReadResult> batched(StatorClient client, List<Key> keys) throws InterruptedException {
+        Map<Key, ReadResult> results = new HashMap<>();
+        AtomicLong bytes = new AtomicLong();
+        Iterator<Key> wanted =
+                keys.stream().takeWhile(key -> bytes.get() <= HELD_BYTES_MAX).iterator();
+        client.blocking().getAll(wanted, (key, result) -> {
+            if (bytes.addAndGet(bytesOf(result)) <= HELD_BYTES_MAX) {
+                results.put(key, result);
+            }
+        });
+        return results;
+    }
+
+    private static long bytesOf(ReadResult result) {
+        if (result instanceof ReadResult.Siblings siblings) {
+            return siblings.versions().stream()
+                    .mapToLong(sibling -> sibling.value().length)
+                    .sum();
+        }
+        return result instanceof ReadResult.Found found ? found.value().length : 0;
     }
 
     private boolean isOfSeveral() {

@@ -44,10 +44,10 @@ final class RingCommand extends Subcommand {
                 throw new Failure(nothing.reason());
             }
             var answer = ((StatorClient.Page) fetched).answer();
-            JsonNode page = JSON.readTree(answer.text());
             if (answer.status() != 200) {
-                throw new Failure(page.path("detail").asText("status " + answer.status()));
+                throw new Failure(answer.reason());
             }
+            JsonNode page = JSON.readTree(answer.text());
             if (isJson) {
                 terminal().out().println(answer.text());
             } else if (key != null) {

@@ -25,10 +25,16 @@ final class StoreOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
-    @Option(names = "--endpoint", paramLabel = "URL", description = "A node or the Service, such as https://host:8443.")
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "A node, the Service or a gateway, such as https://host:8443.")
     private @Nullable String endpoint;
 
-    @Option(names = "--ca", paramLabel = "FILE", description = "The authority of that store's certificates, in PEM.")
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description = "The authority of that store's certificates, in PEM (default: those of the system).")
     private @Nullable Path ca;
 
     @Option(
@@ -36,6 +42,9 @@ final class StoreOption {
             paramLabel = "DURATION",
             description = "How long an operation may take, as 500ms or 2s (default: 5s, at most 10s).")
     private String timeout = "5s";
+
+    @Mixin
+    private GatewayOption gateway = new GatewayOption();
 
     @Mixin
     private DataOption data = new DataOption();
@@ -49,14 +58,23 @@ final class StoreOption {
     static StatorClient open(ClientConfig config) throws Failure {
         try {
             return StatorClient.openWithCallbacksOnLoop(config);
-        } catch (IllegalArgumentException e) { // the CA file holds no certificate
-            throw new Failure(e.getMessage() + "; --ca FILE names the authority of the store's certificates", e);
+        } catch (IllegalArgumentException e) { // a file holds no certificate or key
+            String reason = String.valueOf(e.getMessage());
+            throw new Failure(
+                    reason
+                            + (reason.startsWith("the CA")
+                                    ? "; --ca FILE names the authority of the store's certificates"
+                                    : ""),
+                    e);
         }
     }
 
     ClientConfig config() throws Failure, Misuse {
         Duration wanted = duration(); // wrong usage is reported before a missing cluster
         if (endpoint == null) {
+            if (gateway.isGiven()) {
+                throw new Misuse("the options for a gateway need --endpoint URL");
+            }
             ClusterFile cluster = ClusterFile.read(directory());
             List<Address> addresses = new ArrayList<>();
             for (ClusterFile.Node node : cluster.nodes()) {
@@ -81,7 +99,7 @@ final class StoreOption {
         if (data.isGiven()) {
             warn("--data is ignored with --endpoint");
         }
-        return config(List.of(address), Optional.ofNullable(ca), wanted);
+        return gateway.addedTo(config(List.of(address), Optional.ofNullable(ca), wanted));
     }
 
     private void warn(String text) {

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 
 /**
  * Works on many keys at a time and counts the results. A key for which the store is unavailable is tried again, with
- * growing pauses. When all tries are used up, the batch stops: other keys would fare no better.
+ * growing pauses. When all tries are used up, or a gateway denies access, the batch stops: other keys would fare no better.
  */
 final class Batch {
     static final int MISTAKES_SHOWN_MAX = 20;
-    private static final int KEYS_AT_ONCE = 64;
+    private static final int KEYS_AT_ONCE = 1_024;
     private static final int BYTES_AT_ONCE = 32 << 20;
     private static final int SHARE_BYTES = BYTES_AT_ONCE / KEYS_AT_ONCE;
     private static final int TRIES_MAX = 8;
@@ -73,6 +73,8 @@ final class Batch {
             mistake(place, refused.reason());
         } else if (result instanceof KeyResult.Unavailable unavailable && stop.isEmpty()) {
             stop = Optional.of(place + ": " + Shown.all(unavailable.reason()));
+        } else if (result instanceof KeyResult.Denied denied && stop.isEmpty()) {
+            stop = Optional.of(place + ": " + denied.reason());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.cli.data;
 
+import dev.stator.client.BatchingClient;
 import dev.stator.client.Context;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
@@ -38,7 +39,7 @@ import java.util.function.Supplier;
 public final class Import {
     private static final Duration TTL_MAX = Duration.ofDays(3_650);
 
-    private final StatorClient client;
+    private final BatchingClient client;
     private final boolean replaces;
     private final ProgressLine progress;
     private final Batch batch = new Batch();
@@ -49,7 +50,7 @@ public final class Import {
      * @param progress gets a line to show, now and then
      */
     public Import(StatorClient client, boolean replaces, Consumer<String> progress) {
-        this.client = client;
+        this.client = client.batching();
         this.replaces = replaces;
         this.progress = new ProgressLine(progress);
     }

@@ -1,7 +1,5 @@
 package dev.stator.cli.data;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
@@ -112,23 +110,13 @@ public final class KeyPages {
                 if (page.answer().status() == 200) {
                     return page.answer();
                 }
-                throw new ListingFailed(reason(page.answer()));
+                throw new ListingFailed(Shown.all(page.answer().reason()));
             }
             reason = ((StatorClient.Nothing) fetched).reason();
             Thread.sleep(FIRST_PAUSE_MILLIS << tries);
             next = client.fetch(path + after);
         }
         throw new ListingFailed(reason);
-    }
-
-    private static String reason(Answer answer) {
-        try {
-            JsonNode problem = JSON.readTree(answer.text());
-            String detail = problem == null ? "" : problem.path("detail").asText();
-            return detail.isEmpty() ? "status " + answer.status() : Shown.all(detail);
-        } catch (JsonProcessingException e) {
-            return "status " + answer.status();
-        }
     }
 
     /** Reads the key of a line. */

@@ -18,6 +18,9 @@ sealed interface KeyResult {
     /** The store refuses this key or value, now and later. */
     record Refused(String reason) implements KeyResult {}
 
+    /** A gateway does not accept the credentials. */
+    record Denied(String reason) implements KeyResult {}
+
     /** The store cannot serve at present. The same may succeed later. */
     record Unavailable(String reason) implements KeyResult {}
 
@@ -26,7 +29,7 @@ sealed interface KeyResult {
         if (result instanceof WriteResult.Written) {
             return done;
         } else if (result instanceof WriteResult.Refused refused) {
-            return new Refused(refused.reason());
+            return ofFailure(refused.status(), refused.reason());
         } else if (result instanceof WriteResult.ConditionFalse condition) {
             return new Refused(condition.reason());
         } else if (result instanceof WriteResult.NotApplied not) {
@@ -37,8 +40,11 @@ sealed interface KeyResult {
         throw new IllegalStateException("no such result: " + result);
     }
 
-    /** @param status of a failed read; 0 without an answer */
+    /** @param status of a failed request; 0 without an answer */
     static KeyResult ofFailure(int status, String reason) {
+        if (status == 401 || status == 403) {
+            return new Denied(reason);
+        }
         return status >= 400 && status < 500 && status != 429 ? new Refused(reason) : new Unavailable(reason);
     }
 }
