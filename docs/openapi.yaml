@@ -319,7 +319,8 @@ paths:
       description: |
         A batch is not a transaction. Each operation succeeds or fails as its single request would, so check the
         `status` of every result. Operations on one key run in their order, and the others run concurrently. Two
-        operations must not write the same key. A request has at most 8 MiB.
+        operations must not write the same key. A request has at most 8 MiB. A header that stands for a field of an
+        operation, such as `Stator-Context`, gets `400`.
 
         Nothing of a batch is applied if its answer is `400`, `413`, `415` or `503`. If no answer arrives, the outcome
         of every write is unknown: give each write a `writeId`, and send the batch again with `Stator-Retry: true`.
@@ -327,6 +328,10 @@ paths:
         - $ref: '#/components/parameters/Retry'
         - $ref: '#/components/parameters/Timeout'
         - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/ContentDigest'
+        - $ref: '#/components/parameters/ReprDigest'
+        - $ref: '#/components/parameters/Digest'
+        - $ref: '#/components/parameters/ContentMd5'
       requestBody: {$ref: '#/components/requestBodies/Batch'}
       responses:
         '200': {$ref: '#/components/responses/BatchResults'}
@@ -607,7 +612,7 @@ components:
       in: header
       description: |
         Send `true` with a delete that has a write id and is sent again, or may be. The delete then leaves a tombstone
-        even if the key never existed, so that its other attempts are recognised.
+        even if the key never existed, so that its other attempts are recognised. A batch applies it to all deletes.
       schema: {type: boolean}
     Ttl:
       name: Stator-Ttl
@@ -656,7 +661,7 @@ components:
       name: Content-Digest
       in: header
       description: |
-        The put gets `400` unless the body has this checksum, like `sha-256=:BASE64:`. The node checks `sha-512`,
+        The request gets `400` unless the body has this checksum, like `sha-256=:BASE64:`. The node checks `sha-512`,
         `sha-256`, `sha` and `md5`.
       schema: {type: string}
     ReprDigest:
@@ -672,7 +677,7 @@ components:
     ContentMd5:
       name: Content-MD5
       in: header
-      description: The put gets `400` unless the body has this MD5, in base64 or hexadecimal digits.
+      description: The request gets `400` unless the body has this MD5, in base64 or hexadecimal digits.
       schema: {type: string, minLength: 1}
   requestBodies:
     Value:
@@ -683,8 +688,7 @@ components:
       content:
         application/octet-stream:
           schema: {type: string, format: binary}
-        '*/*':
-          schema: {type: string, format: binary}
+        '*/*': {}
     Batch:
       required: true
       content:
@@ -771,8 +775,7 @@ components:
       content:
         application/octet-stream:
           schema: {type: string, format: binary}
-        '*/*':
-          schema: {type: string, format: binary}
+        '*/*': {}
     KeysOrValue:
       description: |
         Without `key` the body is `application/x-ndjson`, with a `KeyLine` in each line. With `key` the body is the
@@ -791,8 +794,7 @@ components:
         application/octet-stream:
           schema: {type: string, format: binary}
         # The range covers lists. If their type stood here, generated clients would accept no other type for values.
-        '*/*':
-          schema: {type: string, format: binary}
+        '*/*': {}
     Siblings:
       description: The key has several versions. Merge them, and put the result with the `Stator-Context`.
       headers:
