@@ -39,6 +39,7 @@
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.12.12</nullaway.version>
+    <openapi-validator.version>2.46.1</openapi-validator.version> <!-- Version 3 needs Java 21. -->
     <palantir.version>2.83.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -102,6 +103,7 @@
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>com.atlassian.oai</groupId><artifactId>swagger-request-validator-core</artifactId><version>${openapi-validator.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-k3s</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>

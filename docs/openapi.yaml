@@ -708,6 +708,9 @@ components:
     ETagOfKey:
       description: The answer has the `ETag` if it is about one key.
       schema: {type: string}
+    ETagOfWrite:
+      description: The tag identifies the written version.
+      schema: {type: string}
     LastModified:
       description: The version was written at this HTTP date.
       schema: {type: string}
@@ -832,7 +835,7 @@ components:
     Written:
       description: The value is written.
       headers:
-        ETag: {$ref: '#/components/headers/ETag'}
+        ETag: {$ref: '#/components/headers/ETagOfWrite'}
         Stator-Context: {$ref: '#/components/headers/StatorContext'}
         Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
         Stator-Write: {$ref: '#/components/headers/StatorWrite'}

@@ -42,8 +42,13 @@ abstract class BothVersions {
         return send(doors.request(path).method(method, BodyPublishers.noBody()));
     }
 
+    /** Sends the request, and checks that docs/openapi.yaml describes the answer. */
     final HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        return doors.client(version).send(request.build(), BodyHandlers.ofString());
+        HttpResponse<String> answer = doors.client(version).send(request.build(), BodyHandlers.ofString());
+        assertThat(OpenApiFile.violations(answer))
+                .as("%s: %s", answer, answer.body())
+                .isEmpty();
+        return answer;
     }
 
     static String header(HttpResponse<String> answer, String name) {
