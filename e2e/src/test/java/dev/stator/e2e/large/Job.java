@@ -13,7 +13,9 @@ enum Job {
     MOVE,
     FILL,
     REGION_RETURNS,
-    LATENCY;
+    LATENCY,
+IMPORT,
+BATCH;
 
     static Job named(String word) {
         return Stream.of(values())
@@ -32,7 +34,7 @@ enum Job {
 
     /** Runs this job, after the jobs whose stores it needs and which no earlier run has kept. */
     void run(Run run) throws IOException, InterruptedException {
-        if (this != LOAD && !run.has(LoadJob.LOADED)) {
+        if (this != LOAD && this != IMPORT && !run.has(LoadJob.LOADED)) {
             LOAD.run(run);
         }
         if (this == REGION_RETURNS && !run.has(FillJob.FILLED)) {
@@ -47,6 +49,8 @@ enum Job {
             case FILL -> FillJob.run(run);
             case REGION_RETURNS -> RegionReturnsJob.run(run);
             case LATENCY -> LatencyJob.run(run);
+case IMPORT -> ImportJob.run(run);
+case BATCH -> BatchJob.run(run);
         }
     }
 }

@@ -7,6 +7,13 @@ import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,6 +85,22 @@ final class Store {
     /** Opens a client that asks only these nodes. */
     StatorClient clientOf(List<Node> nodes) throws IOException {
         return client(nodes, false);
+    }
+
+    /** Returns a client for HTTP/1.1 that trusts the store. */
+    HttpClient httpClient() throws IOException {
+        try (InputStream pem = Files.newInputStream(Path.of(file("cluster.json").path("ca").asText()))) {
+            KeyStore authorities = KeyStore.getInstance("PKCS12");
+            authorities.load(null, null);
+            authorities.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities);
+            SSLContext tls = SSLContext.getInstance("TLS");
+            tls.init(null, trust.getTrustManagers(), null);
+            return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the store's authority cannot be read", e);
+        }
     }
 
     /** Waits until no node compacts, compares or builds an index, and has not for a moment. */
