@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -55,6 +56,7 @@ class MixedReleasesIT {
                         StatorClient last = cluster.clientOf(cluster.node(3))) {
                     assertForwardsWrites(upgraded, last);
                     assertForwardsWrites(last, upgraded);
+                    assertBatches(client, last);
                     assertThat(crowd.atLast(Map.of("first", upgraded, "last", last)))
                             .as("after the upgrade of " + node.name())
                             .isEmpty();
@@ -66,6 +68,28 @@ class MixedReleasesIT {
                     .as("failures: " + tally.notDone())
                     .isLessThanOrEqualTo(1.0);
         }
+    }
+
+    @Test
+    void clientKeepsEveryPublicMemberOfTheRelease() throws Exception {
+        assertThat(publicMembers(Path.of(".."))).containsAll(publicMembers(Release.LAST.built()));
+    }
+
+    /** Returns a line for each public type and member of the client, with its class. */
+    private List<String> publicMembers(Path checkout) throws IOException {
+        String script = """
+                jar=$(echo '%s'/cli/target/lib/stator-client-*.jar)
+                javap -protected -cp "$jar" $(jar tf "$jar" | sed -n 's/[.]class$//p') |
+                    awk '/^[^ ].*[{]$/ { type = /^public/ ? $0 : "" } type && /^( |public)/ { print type, $0 }'
+                """;
+        List<String> members = Shell.in(Files.createTempDirectory(directory, "javap"))
+                .bash(script.formatted(checkout.toAbsolutePath()), 60)
+                .orFail()
+                .out()
+                .lines()
+                .toList();
+        assertThat(members).hasSizeGreaterThan(100);
+        return members;
     }
 
     @Test
@@ -175,6 +199,17 @@ class MixedReleasesIT {
                             () -> assertThat(ChaosUser.bytesIn(reader.blocking().get(key)))
                                     .containsExactly(key.bytes()));
         }
+    }
+
+    /** Nodes of the release know no batches, and get single requests. */
+    private void assertBatches(StatorClient writer, StatorClient reader) throws InterruptedException {
+        Map<Key, byte[]> values = new HashMap<>();
+        random.longs(300).mapToObj(number -> Key.of("batched/" + number)).forEach(key -> values.put(key, key.bytes()));
+
+        assertThat(writer.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
+        Eventually.within(60, "the values of a batch").pollDelay(Duration.ZERO).untilAsserted(() -> reader.blocking()
+                .getAll(values.keySet())
+                .forEach((key, read) -> assertThat(ChaosUser.bytesIn(read)).containsExactly(key.bytes())));
     }
 
     private void work(List<Crowd> crowds) throws Exception {

@@ -1,28 +1,27 @@
 package dev.stator.e2e.large;
 
-import java.util.Base64;
-import java.util.Collection;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
-import dev.stator.ring.Key;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
-
 import dev.stator.client.BlockingClient;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
+import dev.stator.ring.Key;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Compares batches with single requests, all sent to one node: the keys a second of one connection, and the p99 of other
@@ -77,12 +76,19 @@ final class BatchJob {
         compare(
                 "batch-get",
                 () -> done(List.of(one.get(key(number())))),
-                () -> done(one.getAll(numbers(BATCH_KEYS).stream().map(this::key).toList()).values()));
-        compare("batch-put", () -> done(List.of(one.put(key(number()), run.data().value(0)))), () -> {
-            Map<Key, byte[]> values = new HashMap<>();
-            numbers(BATCH_KEYS).forEach(number -> values.put(key(number), run.data().value(number)));
-            return done(one.putAll(values).values());
-        });
+                () -> done(
+                        one.getAll(numbers(BATCH_KEYS).stream().map(this::key).toList())
+                                .values()));
+        compare(
+                "batch-put",
+                () -> done(List.of(one.put(key(number()), run.data().value(0)))),
+                () -> {
+                    Map<Key, byte[]> values = new HashMap<>();
+                    numbers(BATCH_KEYS)
+                            .forEach(
+                                    number -> values.put(key(number), run.data().value(number)));
+                    return done(one.putAll(values).values());
+                });
         for (int round = 0; round < ROUNDS; round++) {
             compareOthers(Math.max(1, highest / 3));
         }
@@ -145,10 +151,12 @@ final class BatchJob {
         for (long number : numbers(FULL_BATCH_KEYS)) {
             String op = random.nextBoolean()
                     ? "\"get\""
-                    : "\"put\",\"value\":\"" + Base64.getEncoder().encodeToString(run.data().value(number)) + '"';
+                    : "\"put\",\"value\":\""
+                            + Base64.getEncoder().encodeToString(run.data().value(number)) + '"';
             body.add("{\"key\":\"" + key(number) + "\",\"op\":" + op + "}");
         }
-        HttpRequest request = HttpRequest.newBuilder(URI.create(store.nodes().get(0).url() + "/v1/batch"))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(store.nodes().get(0).url() + "/v1/batch"))
                 .timeout(Duration.ofMinutes(1))
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
                 .build();

@@ -1,12 +1,11 @@
 package dev.stator.e2e.large;
 
-import java.util.Base64;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
-
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
 
 /** Runs {@code stator import} of all keys into a new store, and again with {@code --replace} and other values. */
 final class ImportJob {
@@ -27,7 +26,8 @@ final class ImportJob {
         try (Writer lines = Files.newBufferedWriter(file)) {
             for (long number = 0; number < run.data().keys(); number++) {
                 String value = Base64.getEncoder().encodeToString(run.data().value(number + shift));
-                lines.write("{\"key\":\"" + run.data().key(number) + "\",\"versions\":[{\"value\":\"" + value + "\"}]}\n");
+                lines.write(
+                        "{\"key\":\"" + run.data().key(number) + "\",\"versions\":[{\"value\":\"" + value + "\"}]}\n");
             }
         }
         store.settle();

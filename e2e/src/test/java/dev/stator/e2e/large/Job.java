@@ -14,8 +14,8 @@ enum Job {
     FILL,
     REGION_RETURNS,
     LATENCY,
-IMPORT,
-BATCH;
+    IMPORT,
+    BATCH;
 
     static Job named(String word) {
         return Stream.of(values())
@@ -49,8 +49,8 @@ BATCH;
             case FILL -> FillJob.run(run);
             case REGION_RETURNS -> RegionReturnsJob.run(run);
             case LATENCY -> LatencyJob.run(run);
-case IMPORT -> ImportJob.run(run);
-case BATCH -> BatchJob.run(run);
+            case IMPORT -> ImportJob.run(run);
+            case BATCH -> BatchJob.run(run);
         }
     }
 }

@@ -9,13 +9,11 @@ import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** One local store in a {@link Workspace}, driven by the {@code stator} command. */
 final class Store {
@@ -89,15 +89,20 @@ final class Store {
 
     /** Returns a client for HTTP/1.1 that trusts the store. */
     HttpClient httpClient() throws IOException {
-        try (InputStream pem = Files.newInputStream(Path.of(file("cluster.json").path("ca").asText()))) {
+        try (InputStream pem =
+                Files.newInputStream(Path.of(file("cluster.json").path("ca").asText()))) {
             KeyStore authorities = KeyStore.getInstance("PKCS12");
             authorities.load(null, null);
-            authorities.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            authorities.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(authorities);
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(null, trust.getTrustManagers(), null);
-            return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls).build();
+            return HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .sslContext(tls)
+                    .build();
         } catch (GeneralSecurityException e) {
             throw new IOException("the store's authority cannot be read", e);
         }

@@ -1,0 +1,90 @@
+package dev.stator.e2e;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.client.Put;
+import dev.stator.client.ReadResult;
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteResult;
+import dev.stator.ring.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Batches of the Java client and of the command, against real nodes. */
+@Tag("faults")
+class BatchIT {
+    private static final int KEYS = 4_000;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void batchesLoseAndDoubleNothingWhileANodeIsKilled() throws Exception {
+        try (Cluster cluster = Cluster.up(directory, "");
+                StatorClient client = cluster.client()) {
+            assertThat(client.ringKnown().get()).isTrue();
+            List<Key> keys =
+                    IntStream.range(0, KEYS).mapToObj(i -> Key.of("k/" + i)).toList();
+            ProcessHandle victim = ProcessHandle.of(cluster.node(1).pid()).orElseThrow();
+            List<WriteResult> written = new ArrayList<>();
+
+            client.blocking()
+                    .putAll(keys.stream().map(key -> new Put(key, key.bytes())).iterator(), (key, result) -> {
+                        written.add(result);
+                        if (written.size() == KEYS / 2) {
+                            victim.destroyForcibly();
+                        }
+                    });
+
+            assertThat(written).hasSize(KEYS).hasOnlyElementsOfType(WriteResult.Written.class);
+            cluster.awaitFullReplication(120);
+            client.blocking().getAll(keys).forEach((key, read) -> assertThat(ChaosUser.bytesIn(read))
+                    .as("%s", key)
+                    .containsExactly(key.bytes()));
+
+            assertCommandUsesBatches(cluster);
+            assertThat(client.blocking().getAll(keys).values()).hasOnlyElementsOfType(ReadResult.NotFound.class);
+            assertValuesBeyondOneAnswerAreRead(client);
+        }
+    }
+
+    private void assertCommandUsesBatches(Cluster cluster) throws IOException {
+        Path file = Files.writeString(directory.resolve("keys.csv"), "key,value\nk/a,milk\nk/b,tea\n", UTF_8);
+        for (List<String> command : List.of(
+                List.of("2 keys written\n", "import", file.toString()),
+                List.of("k/b\ttea\nk/a\tmilk\n", "get", "k/b", "k/a"),
+                List.of("4,002 keys deleted\n", "delete", "--prefix", "k/", "--yes"))) {
+            double before = batches(cluster);
+            String[] arguments = command.subList(2, command.size()).toArray(String[]::new);
+
+            assertThat(cluster.stator(command.get(1), arguments).orFail().out()).isEqualTo(command.get(0));
+            assertThat(batches(cluster)).isGreaterThan(before);
+        }
+    }
+
+    private static double batches(Cluster cluster) {
+        return IntStream.range(0, 3)
+                .mapToDouble(node -> cluster.metric(node, "stator_batch_total"))
+                .sum();
+    }
+
+    private static void assertValuesBeyondOneAnswerAreRead(StatorClient client) throws InterruptedException {
+        Map<Key, byte[]> values = new HashMap<>();
+        IntStream.range(0, 40).forEach(i -> values.put(Key.of("large/" + i), new byte[(1 << 20) - i]));
+
+        assertThat(client.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
+        client.blocking().getAll(values.keySet()).forEach((key, read) -> assertThat(read)
+                .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
+                        .isEqualTo(values.get(key))));
+    }
+}
