@@ -88,7 +88,7 @@ public record Cart(BlockingClient store, Key key) {
     static byte[] merge(List<byte[]> versions) {
         Map<String, String> lines = new TreeMap<>();
         for (byte[] version : versions) {
-            decode(version).forEach((line, item) -> lines.merge(line, item, (one, other) -> one.isEmpty() ? one : other));
+            decode(version).forEach((line, item) -> lines.merge(line, item, (a, b) -> a.isEmpty() ? a : b));
         }
         return encode(lines);
     }
