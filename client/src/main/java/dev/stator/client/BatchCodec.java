@@ -130,7 +130,7 @@ final class BatchCodec {
             body = Base64.getDecoder().decode(version.required("value").asText());
         } else if (status == 300) {
             body = Results.JSON.writeValueAsBytes(Map.of("siblings", result.required("versions")));
-        } else if (status >= 400) {
+        } else if (status >= 400 && (status != 404 || result.has("deleted"))) { // a 404 says nothing else
             headers.set("content-type", "application/problem+json");
             body = Results.JSON.writeValueAsBytes(result);
         }

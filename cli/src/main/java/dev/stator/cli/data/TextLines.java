@@ -14,6 +14,7 @@ final class TextLines implements Closeable {
     private final TextReader source;
     private final BufferedReader text;
     private final Deque<String> again = new ArrayDeque<>();
+    private final char[] piece = new char[256];
     private long number;
 
     TextLines(TextReader text) {
@@ -79,21 +80,29 @@ final class TextLines implements Closeable {
 
     private String read() throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int c = text.read(); c >= 0; c = text.read()) {
-            line.append((char) c);
-            if (c == '\n') {
-                break;
-            } else if (c == '\r') {
-                text.mark(1);
-                if (text.read() == '\n') {
-                    line.append('\n');
-                } else {
-                    text.reset();
-                }
-                break;
-            }
+        boolean isEnded = false;
+        while (!isEnded) {
+            isEnded = readPiece(line);
+        }
+        if (!line.isEmpty() && line.charAt(line.length() - 1) == '\r' && peek(1).equals("\n")) {
+            line.append((char) text.read());
         }
         return line.toString();
+    }
+
+    /** Appends characters up to the first LF or CR, and returns whether the line has ended. Each read takes a lock. */
+    private boolean readPiece(StringBuilder line) throws IOException {
+        text.mark(piece.length + 1);
+        int count = text.read(piece);
+        for (int i = 0; i < count; i++) {
+            if (piece[i] == '\n' || piece[i] == '\r') {
+                text.reset();
+                line.append(piece, 0, text.read(piece, 0, i + 1));
+                return true;
+            }
+        }
+        line.append(piece, 0, Math.max(0, count));
+        return count < 0;
     }
 
     @Override

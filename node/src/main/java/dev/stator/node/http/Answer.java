@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class Answer {
     // without validation: the node has checked these values when they came in, or produces them itself
     private final HttpHeaders headers =
             DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
-    private Body body = Body.EMPTY;
+    private @Nullable Body body = Body.EMPTY; // null until a problem is encoded
     private boolean isShed;
     private @Nullable Problem problem;
 
@@ -71,9 +72,10 @@ final class Answer {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** Notes the problem that the body describes. */
+    /** Makes the problem the body. It is encoded only when it is needed, which in a batch it is not. */
     Answer problem(Problem described) {
         problem = described;
+        body = null;
         return this;
     }
 
@@ -109,13 +111,20 @@ final class Answer {
         return this;
     }
 
+    private Body body() {
+        if (body == null) {
+            body = Body.of(Objects.requireNonNull(problem).json());
+        }
+        return body;
+    }
+
     int bodyBytes() {
-        return body.length();
+        return body().length();
     }
 
     /** Whether to send it as a {@link #head} and {@link #chunks}, and not as one {@link #response}. */
     boolean isLong(boolean withoutBody) {
-        return !withoutBody && hasLength() && body.length() > WHOLE_BYTES_MAX;
+        return !withoutBody && hasLength() && bodyBytes() > WHOLE_BYTES_MAX;
     }
 
     private boolean hasLength() {
@@ -128,7 +137,7 @@ final class Answer {
      */
     FullHttpResponse response(boolean withoutBody) {
         boolean isBare = withoutBody || !hasLength();
-        ByteBuf content = isBare ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body.whole());
+        ByteBuf content = isBare ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body().whole());
         return new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), content, sized(), EmptyHttpHeaders.INSTANCE);
     }
@@ -139,10 +148,10 @@ final class Answer {
     }
 
     BodyChunks chunks(Runnable nextTurn) {
-        return new BodyChunks(body, nextTurn);
+        return new BodyChunks(body(), nextTurn);
     }
 
     private HttpHeaders sized() {
-        return hasLength() ? headers.setInt(HttpHeaderNames.CONTENT_LENGTH, body.length()) : headers;
+        return hasLength() ? headers.setInt(HttpHeaderNames.CONTENT_LENGTH, bodyBytes()) : headers;
     }
 }

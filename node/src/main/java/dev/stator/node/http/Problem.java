@@ -64,18 +64,21 @@ record Problem(int status, String type, String detail, Map<String, Object> field
         return HttpResponseStatus.valueOf(status).reasonPhrase();
     }
 
-    Answer answer() {
+    byte[] json() {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("type", typeUri());
         body.put("title", title());
         body.put("status", status);
         body.put("detail", detail);
         body.putAll(fields);
+        return Json.bytes(body);
+    }
+
+    Answer answer() {
         Answer answer = new Answer(status)
                 .header(HttpHeaderNames.CONTENT_TYPE, Headers.PROBLEM_JSON)
                 .header(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-                .problem(this)
-                .body(Json.bytes(body));
+                .problem(this);
         headers.forEach(answer::header);
         return type.equals(OVERLOADED) ? answer.shed() : answer;
     }
