@@ -25,7 +25,9 @@ final class SecretFile {
         }
     }
 
-    /** Returns the last text that the file had: while it is replaced, it may be missing or empty. A pipe is read once. */
+    /**
+     * Returns the last text that the file had: while it is replaced, it may be missing or empty. A pipe is read once.
+     */
     synchronized String text() {
         if (System.nanoTime() - readNanos > REREAD_NANOS && Files.isRegularFile(file)) {
             readNanos = System.nanoTime();

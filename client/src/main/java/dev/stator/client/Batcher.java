@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Sends operations in batches:
  *
  * <ol>
- *   <li>An operation waits for the earlier ones on its key, and then in the queue of the key's owner. Its timeout begins
- *       when it is sent.
+ *   <li>An operation waits for the earlier ones on its key, and then in the queue of the key's owner. Its timeout
+ *       begins when it is sent.
  *   <li>Each node has a few batches under way, and the next one takes what has gathered meanwhile. Since that bounds
  *       the load, the client's {@link RetryBudget} does not apply.
  *   <li>A batch without results is tried again as a whole, by its {@link Call}. If that fails, so does the queue.

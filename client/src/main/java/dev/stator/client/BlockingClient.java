@@ -39,13 +39,17 @@ public final class BlockingClient {
         return client.await(client.write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
     }
 
-    /** See {@link StatorClient#update(Key, Function, Function, WriteOptions)}. The functions run in the calling thread. */
+    /**
+     * See {@link StatorClient#update(Key, Function, Function, WriteOptions)}. The functions run in the calling thread.
+     */
     public WriteResult update(Key key, Function<List<byte[]>, byte[]> merge, Function<Optional<byte[]>, byte[]> change)
             throws InterruptedException {
         return update(key, merge, change, WriteOptions.PLAIN);
     }
 
-    /** See {@link StatorClient#update(Key, Function, Function, WriteOptions)}. The functions run in the calling thread. */
+    /**
+     * See {@link StatorClient#update(Key, Function, Function, WriteOptions)}. The functions run in the calling thread.
+     */
     public WriteResult update(
             Key key,
             Function<List<byte[]>, byte[]> merge,
@@ -62,8 +66,8 @@ public final class BlockingClient {
 
     /**
      * Gets keys in batches, in memory that does not depend on their number. The iterator and the consumer run in the
-     * calling thread, and results come in no particular order. If one of them throws, the operations under way are given
-     * up.
+     * calling thread, and results come in no particular order. If one of them throws, the operations under way are
+     * given up.
      */
     public void getAll(Iterator<Key> keys, BiConsumer<Key, ReadResult> results) throws InterruptedException {
         Bulk.await(client, queries(keys, Query::get), (key, verdict) -> results.accept(key, Results.ofRead(verdict)));

@@ -153,8 +153,8 @@ public final class StatorClient implements AutoCloseable {
 
     /**
      * Reads a key, merges its siblings, changes the value, and writes it with the context of the read. No concurrent
-     * write is lost: it stays as a sibling, which the next update merges. The functions run as callbacks do, and may run
-     * more than once. If one throws, nothing is written, and the future fails.
+     * write is lost: it stays as a sibling, which the next update merges. The functions run as callbacks do, and may
+     * run more than once. If one throws, nothing is written, and the future fails.
      *
      * @param merge makes one value of several versions, in whichever order they come
      * @param change gets the present value, or empty if the key has none, and returns the new one
@@ -172,8 +172,8 @@ public final class StatorClient implements AutoCloseable {
     }
 
     /**
-     * Gets any number of keys in batches. Each key has a result of its own, and the timeout applies to each one from the
-     * moment it is sent. {@link BlockingClient#getAll(Iterator, BiConsumer)} takes more keys than fit into memory.
+     * Gets any number of keys in batches. Each key has a result of its own, and the timeout applies to each one from
+     * the moment it is sent. {@link BlockingClient#getAll(Iterator, BiConsumer)} takes more keys than fit into memory.
      *
      * @return the results, in the order of the keys
      */

@@ -37,8 +37,10 @@ class UpdateTest {
 
     @Test
     void siblingsAreMergedChangedAndReplaced() throws Exception {
-        answers((exchange, asked) -> FakeNode.send(exchange, 300, "application/json", """
-                {"siblings":[{"contentType":"text/csv","value":"bWlsaw=="},{"contentType":"text/csv","value":"YmVlcg=="}]}"""), FakeNode.status(204));
+        String versions = """
+                {"siblings":[{"contentType":"text/csv","value":"bWlsaw=="},
+                             {"contentType":"text/csv","value":"YmVlcg=="}]}""";
+        answers((exchange, asked) -> FakeNode.send(exchange, 300, "application/json", versions), FakeNode.status(204));
 
         assertThat(update(UpdateTest::withTea)).isInstanceOf(WriteResult.Written.class);
 

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * Works on many keys at a time and counts the results. A key for which the store is unavailable is tried again, with
- * growing pauses. When all tries are used up, or a gateway denies access, the batch stops: other keys would fare no better.
+ * growing pauses. When all tries are used up, or a gateway denies access, the batch stops: other keys would fare no
+ * better.
  */
 final class Batch {
     static final int MISTAKES_SHOWN_MAX = 20;

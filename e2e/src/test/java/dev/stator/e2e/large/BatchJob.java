@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Compares batches with single requests, all sent to one node: the keys a second of one connection, and the p99 of other
- * users beside the same keys a second.
+ * Compares batches with single requests, all sent to one node: the keys a second of one connection, and the p99 of
+ * other users beside the same keys a second.
  */
 final class BatchJob {
     private static final int BATCH_KEYS = 100;
