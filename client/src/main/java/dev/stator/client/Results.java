@@ -74,7 +74,9 @@ final class Results {
                     take.attempts());
         }
         // a gateway knows nothing of earlier attempts, and one of them may be among the versions that a 428 counts
-        if (take.attempts() > 1 && (status == 428 || !ProblemReader.saysNotApplied(answer))) {
+        boolean mayDifferByAttempt =
+                status == 401 || status == 403 || status == 428 || !ProblemReader.saysNotApplied(answer);
+        if (take.attempts() > 1 && mayDifferByAttempt) {
             return new WriteResult.Unknown(status, ProblemReader.of(answer));
         }
         return status == 412

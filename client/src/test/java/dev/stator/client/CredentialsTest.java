@@ -71,6 +71,17 @@ class CredentialsTest {
         assertThat(gateway.asked()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {401, 403})
+    void denialAfterALostAttemptLeavesTheWriteUnknown(int status) throws Exception {
+        gateway.answersFromNowOn((exchange, asked) -> {
+            gateway.answersFromNowOn(FakeNode.problem(status, "{\"outcome\":\"not-applied\"}"));
+            exchange.close();
+        });
+
+        assertThat(put(config.withBearerToken(() -> "secret"))).isInstanceOf(WriteResult.Unknown.class);
+    }
+
     @Test
     void pageOfAGatewayIsReportedByItsTitle() throws Exception {
         gateway.answersFromNowOn((exchange, asked) ->

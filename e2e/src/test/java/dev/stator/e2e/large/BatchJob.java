@@ -117,7 +117,10 @@ final class BatchJob {
         Meter meter = new Meter(store);
         Duration time = run.phase().dividedBy(2);
         try (Users users = Users.atRate(others, run.data(), OTHERS_PER_SECOND)) {
-            double reached = repeat(this::fullBatch, time, FULL_BATCH_KEYS * 1_000_000_000L / perSecond);
+            long intervalNanos = FULL_BATCH_KEYS * 1_000_000_000L / perSecond;
+            repeat(this::fullBatch, time.dividedBy(3), intervalNanos); // the users open their connections
+            var unused = users.takeWindow();
+            double reached = repeat(this::fullBatch, time, intervalNanos);
             Users.Window besideBatches = users.takeWindow();
             try (Users singles = Users.atRate(client, run.data(), Math.round(reached))) {
                 Thread.sleep(time.toMillis());
