@@ -59,7 +59,7 @@ final class GatewayOption {
 
     private ClientConfig withToken(ClientConfig config) throws Failure {
         if (tokenFile != null) {
-            SecretFile file = new SecretFile(tokenFile);
+            SecretFile file = new SecretFile("--token-file", tokenFile);
             return config.withBearerToken(() -> bare(file.text()));
         }
         String token = System.getenv().getOrDefault(TOKEN_VARIABLE, "");
@@ -95,7 +95,7 @@ final class GatewayOption {
         if (headerFile == null) {
             return plain;
         }
-        SecretFile file = new SecretFile(headerFile);
+        SecretFile file = new SecretFile("--header-file", headerFile);
         ClientConfig config = plain;
         try {
             for (Map.Entry<String, String> first : headersIn(file.text()).entrySet()) {

@@ -17,7 +17,11 @@ final class SecretFile {
     private String text;
     private long readNanos = System.nanoTime();
 
-    SecretFile(Path file) throws Failure {
+    /** @param option names a missing file in the message, since its name may be the secret itself */
+    SecretFile(String option, Path file) throws Failure {
+        if (!Files.exists(file)) {
+            throw new Failure(option + " takes the name of a file, and there is no such file");
+        }
         this.file = file;
         this.text = TextFile.read(file).strip();
         if (text.isEmpty()) {

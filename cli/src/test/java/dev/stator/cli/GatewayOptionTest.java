@@ -115,6 +115,15 @@ class GatewayOptionTest {
     }
 
     @Test
+    void tokenInPlaceOfItsFileIsNotRepeated() {
+        Called called = Called.with(gateway.called("get", "a", "--token-file", "hunter2"))
+                .isError(1)
+                .says("no such file");
+
+        assertThat(called.err()).doesNotContain("hunter2");
+    }
+
+    @Test
     void localClusterTakesNoCredentials() {
         Called.with("get", "a", "--header", "X-Tenant: shop").isError(2).says("--endpoint");
     }

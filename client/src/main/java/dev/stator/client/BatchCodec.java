@@ -1,6 +1,9 @@
 package dev.stator.client;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -99,10 +102,15 @@ final class BatchCodec {
 
     /** Returns an answer for each of {@code count} operations; empty if this is no answer to such a batch. */
     static Optional<List<Answer>> answers(Answer batch, int count) {
-        try {
+        try (JsonParser json = Results.JSON.getFactory().createParser(batch.body())) {
             List<Answer> answers = new ArrayList<>(count);
-            for (JsonNode result : Results.JSON.readTree(batch.body()).path("results")) {
-                answers.add(answer(result));
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                JsonStreamContext list = json.getParsingContext().getParent();
+                if (token == JsonToken.START_OBJECT
+                        && list.inArray()
+                        && "results".equals(list.getParent().getCurrentName())) {
+                    answers.add(answer(json.readValueAsTree())); // one at a time, since a tree holds values as text
+                }
             }
             return answers.size() == count ? Optional.of(answers) : Optional.empty();
         } catch (IOException | DateTimeException | IllegalArgumentException e) {

@@ -1,6 +1,7 @@
 package dev.stator.client;
 
 import dev.stator.ring.Key;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -50,6 +51,9 @@ final class Batcher {
 
     /** The operations that have not ended. Only the first one of each key is queued or sent. */
     private final Map<Key, Deque<Operation>> byKey = new HashMap<>();
+
+    /** The mean size of the values that the last batch has read. A batch asks for no more than fit into its limit. */
+    private int readBytes;
 
     private boolean isSendDue;
 
@@ -137,7 +141,7 @@ final class Batcher {
                 Operation operation = forBatches.remove();
                 if (!operation.isDone()) {
                     batch.add(operation);
-                    bytes += operation.bytes;
+                    bytes += operation.bytes + (operation.query.method() == HttpMethod.GET ? readBytes : 0);
                 }
             }
             return batch;
@@ -199,9 +203,20 @@ final class Batcher {
         }
 
         private void answered(List<Operation> batch, Answer answer, Address answering) {
-            Optional<List<Answer>> results =
-                    answer.status() == 200 ? BatchCodec.answers(answer, batch.size()) : Optional.empty();
+            Optional<List<Answer>> results;
+            try {
+                results = answer.status() == 200 ? BatchCodec.answers(answer, batch.size()) : Optional.empty();
+            } catch (OutOfMemoryError e) { // Netty would swallow it, and the operations would never end
+                batch.forEach(operation -> operation.attempts.addMaybeApplied(1));
+                batch.forEach(operation -> operation.giveUp(0, "the results do not fit into the client's heap"));
+                return;
+            }
             if (results.isPresent()) {
+                results.get().stream()
+                        .filter(result -> result.status() == 200 || result.status() == 300)
+                        .mapToInt(result -> result.body().length)
+                        .average()
+                        .ifPresent(mean -> readBytes = (int) mean);
                 boolean hasProgress = results.get().stream().anyMatch(result -> result.status() < 500);
                 for (int i = 0; i < batch.size(); i++) {
                     batch.get(i).answered(results.get().get(i), answering, hasProgress);

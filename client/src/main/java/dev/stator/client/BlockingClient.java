@@ -68,6 +68,8 @@ public final class BlockingClient {
      * Gets keys in batches, in memory that does not depend on their number. The iterator and the consumer run in the
      * calling thread, and results come in no particular order. If one of them throws, the operations under way are
      * given up.
+     *
+     * @throws StoppedException if the store stays unavailable or the client is closed before the iterator has ended
      */
     public void getAll(Iterator<Key> keys, BiConsumer<Key, ReadResult> results) throws InterruptedException {
         Bulk.await(client, queries(keys, Query::get), (key, verdict) -> results.accept(key, Results.ofRead(verdict)));

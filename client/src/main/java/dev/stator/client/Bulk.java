@@ -2,18 +2,18 @@ package dev.stator.client;
 
 import dev.stator.ring.Key;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes any number of operations through a {@link Batcher} in bounded memory. It takes operations from their source
  * only as others end, and sends no more while many results wait for their consumer. Once a whole window of operations
- * has failed in a row, the rest fail without being sent: each window would cost another timeout.
+ * has failed in a row, it takes no more, since each window would cost another timeout.
  *
  * <p>The source and the consumer run in the tasks of one executor, the driver.
  */
@@ -26,21 +26,23 @@ final class Bulk {
     private final Iterator<Query> source;
     private final BiConsumer<Key, Verdict> consumer;
     private final Executor driver;
-    private final Runnable whenDone;
+    private final Consumer<Optional<Verdict.GiveUp>> whenDone;
     private final Batcher batcher;
     private final AtomicLong unreadBytes = new AtomicLong();
     private int pending;
     private long pendingBytes;
     private int failuresInARow;
-    private Verdict.@Nullable GiveUp unsent;
+    private boolean isSourceEnded;
+    private Optional<Verdict.GiveUp> stop = Optional.empty();
     private volatile boolean isOver;
 
+    /** @param whenDone gets the reason if operations are left in the source */
     Bulk(
             StatorClient client,
             Iterator<Query> source,
             BiConsumer<Key, Verdict> consumer,
             Executor driver,
-            Runnable whenDone) {
+            Consumer<Optional<Verdict.GiveUp>> whenDone) {
         this.client = client;
         this.source = source;
         this.consumer = consumer;
@@ -49,13 +51,24 @@ final class Bulk {
         this.batcher = client.batcher(() -> unreadBytes.get() < UNREAD_BYTES_MAX);
     }
 
-    /** Drives all operations in the calling thread. An interrupt or an exception gives up those under way. */
+    /**
+     * Drives all operations in the calling thread. An interrupt or an exception gives up those under way.
+     *
+     * @throws StoppedException if operations are left in the source
+     */
     static void await(StatorClient client, Iterator<Query> source, BiConsumer<Key, Verdict> consumer)
             throws InterruptedException {
         client.requireMayBlock();
         client.requireOpen();
         BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
-        Bulk bulk = new Bulk(client, source, consumer, tasks::add, () -> {});
+        Bulk bulk = new Bulk(
+                client,
+                source,
+                consumer,
+                tasks::add,
+                stop -> stop.ifPresent(why -> {
+                    throw new StoppedException(why.reason());
+                }));
         try {
             bulk.fill();
             while (!bulk.isOver) {
@@ -68,17 +81,19 @@ final class Bulk {
 
     /** Begins operations while there is room for them. In a task of the driver. */
     void fill() {
-        while (!isOver && pending < OPERATIONS_MAX && pendingBytes < VALUE_BYTES_MAX && source.hasNext()) {
-            Query query = source.next();
-            if (unsent != null) {
-                consumer.accept(query.key().orElseThrow(), unsent);
-            } else {
-                begin(query);
+        while (!isOver
+                && !isSourceEnded
+                && stop.isEmpty()
+                && pending < OPERATIONS_MAX
+                && pendingBytes < VALUE_BYTES_MAX) {
+            isSourceEnded = !source.hasNext();
+            if (!isSourceEnded) {
+                begin(source.next());
             }
         }
         if (pending == 0 && !isOver) {
             isOver = true;
-            whenDone.run();
+            whenDone.accept(isSourceEnded ? Optional.empty() : stop);
         }
     }
 
@@ -111,9 +126,11 @@ final class Bulk {
             client.onLoop(batcher::sendSoon);
         }
         failuresInARow = verdict instanceof Verdict.GiveUp ? failuresInARow + 1 : 0;
-        if (failuresInARow == OPERATIONS_MAX && verdict instanceof Verdict.GiveUp last) {
+        if (verdict instanceof Verdict.GiveUp last && last.reason().equals(Nodes.CLOSED)) {
+            stop = Optional.of(new Verdict.GiveUp(0, Nodes.CLOSED, false));
+        } else if (verdict instanceof Verdict.GiveUp last && failuresInARow == OPERATIONS_MAX) {
             String reason = "not sent, since " + OPERATIONS_MAX + " operations in a row have failed: " + last.reason();
-            unsent = new Verdict.GiveUp(last.status(), reason, false);
+            stop = Optional.of(new Verdict.GiveUp(last.status(), reason, false));
         }
         fill();
     }

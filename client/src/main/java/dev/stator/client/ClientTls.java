@@ -91,6 +91,11 @@ final class ClientTls {
     }
 
     private static void show(SslContextBuilder builder, Credentials.Certificate certificate) {
+        if (certificate.keyPem().contains("BEGIN ENCRYPTED")
+                || certificate.keyPem().contains("4,ENCRYPTED")) {
+            throw new IllegalArgumentException(
+                    "the key of the client certificate has a password: 'openssl pkey -in KEY' prints it without one");
+        }
         try {
             builder.keyManager(stream(certificate.chainPem()), stream(certificate.keyPem()));
         } catch (IllegalArgumentException e) {

@@ -149,6 +149,9 @@ final class NodeConnections {
             return "unknown host";
         }
         String text = root.getMessage() == null ? root.toString() : root.getMessage();
+        if (text.contains("KEY_VALUES_MISMATCH") || text.contains("KEY_TYPE_MISMATCH")) { // as BoringSSL names it
+            return "the client certificate and its key do not belong together";
+        }
         if (root instanceof ConnectException) {
             return text.replaceFirst(
                     "^.* failed with error\\(-?[0-9]+\\): ", ""); // Netty puts the name of the system call first

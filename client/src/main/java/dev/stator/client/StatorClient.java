@@ -38,7 +38,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * A client of one store. Any thread may call its methods. Failures of the store are results, not exceptions. Functions
@@ -328,14 +327,22 @@ public final class StatorClient implements AutoCloseable {
             Collection<Key> keys, Function<Key, Query> query, Function<Verdict, R> result, Executor completer) {
         List<Key> distinct = List.copyOf(new LinkedHashSet<>(keys));
         Map<Key, Verdict> verdicts = new HashMap<>();
-        Supplier<Map<Key, R>> results = () -> {
+        Function<Optional<Verdict.GiveUp>, Map<Key, R>> results = stop -> {
             Map<Key, R> inOrder = new LinkedHashMap<>();
-            distinct.forEach(key -> inOrder.put(key, result.apply(Objects.requireNonNull(verdicts.remove(key)))));
+            for (Key key : distinct) {
+                Verdict verdict = verdicts.remove(key);
+                inOrder.put(key, result.apply(verdict == null ? stop.orElseThrow() : verdict));
+            }
             return inOrder;
         };
         CompletableFuture<Map<Key, R>> future = new CompletableFuture<>();
         Iterator<Query> queries = distinct.stream().map(query).iterator();
-        Bulk bulk = new Bulk(this, queries, verdicts::put, this::later, () -> future.completeAsync(results, completer));
+        Bulk bulk = new Bulk(
+                this,
+                queries,
+                verdicts::put,
+                this::later,
+                stop -> future.completeAsync(() -> results.apply(stop), completer));
         future.whenComplete((value, failure) -> bulk.abort());
         startOnLoop(bulk::fill);
         return future;

@@ -257,6 +257,38 @@ class BatchesTest {
         assertThat(results.get(Key.of("k99999")).toString()).contains("not sent", "busy");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void iteratorIsLeftAloneOnceTheStoreIsDownOrTheClientIsClosed(boolean closes) throws Exception {
+        FakeNode node = node(closes ? each(operation -> WRITTEN) : FakeNode.status(507));
+        StatorClient client = client(node);
+        AtomicInteger taken = new AtomicInteger();
+        AtomicInteger ended = new AtomicInteger();
+        Iterator<Key> keys =
+                Stream.generate(() -> Key.of("k" + taken.incrementAndGet())).iterator();
+
+        assertThatThrownBy(() -> client.blocking().deleteAll(keys, (key, result) -> {
+                    if (ended.incrementAndGet() == 10 && closes) {
+                        client.close();
+                    }
+                }))
+                .isInstanceOf(StoppedException.class);
+
+        assertThat(ended).hasValue(taken.get()).hasValueLessThan(3 * Bulk.OPERATIONS_MAX);
+    }
+
+    @Test
+    void largeValuesAreReadInSmallerBatches() throws Exception {
+        String found = "{'status':200,'context':'c','versions':[{'contentType':'a/b',"
+                + "'lastModified':'2026-01-01T00:00:00Z','value':'" + "A".repeat(40_000) + "'}]}";
+        FakeNode node = node(each(operation -> found));
+
+        assertThat(client(node).blocking().getAll(keys(300)).values()).hasOnlyElementsOfType(ReadResult.Found.class);
+
+        assertThat(node.batches().stream().filter(batch -> operations(batch).count() > 20))
+                .hasSize(Batcher.BATCHES_AT_ONCE);
+    }
+
     @Test
     void cancelledWriteIsNotSentAgainWithTheRestOfItsBatch() throws Exception {
         Semaphore arrived = new Semaphore(0);

@@ -118,6 +118,8 @@ class CredentialsTest {
     void unreadableCertificateOrKeyIsNamed() {
         assertThatThrownBy(() -> put(config.withClientCertificate("text", "secret")))
                 .hasMessage("the client certificate is no certificate in PEM");
+        assertThatThrownBy(() -> put(config.withClientCertificate(FakeNode.caPem(), "-----BEGIN ENCRYPTED")))
+                .hasMessageContaining("has a password");
         assertThatThrownBy(() -> put(config.withClientCertificate(FakeNode.caPem(), "secret")))
                 .hasMessageContaining("PKCS#8")
                 .hasMessageNotContaining("secret");

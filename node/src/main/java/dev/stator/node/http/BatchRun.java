@@ -103,7 +103,7 @@ final class BatchRun {
             Deque<BatchOperation> ofKey = waiting.remove();
             Optional<String> obstacle = obstacle(ofKey.element());
             if (obstacle.isPresent()) {
-                record(ofKey, notRun(obstacle.get()));
+                skip(ofKey, obstacle.get());
             } else {
                 running++;
                 begin(ofKey);
@@ -136,7 +136,7 @@ final class BatchRun {
                             new Target.OfKey(operation.key(), Optional.empty(), ""),
                             operation.headers(),
                             timeout,
-                            (outcome, answer) -> onLoop(() -> ended(ofKey, answer, ofRead(outcome, answer))));
+                            (outcome, answer) -> onLoop(() -> readEnded(ofKey, outcome, answer)));
             return;
         }
         ClientWrite write = operation.write().get();
@@ -156,39 +156,41 @@ final class BatchRun {
     }
 
     /** Takes room for the versions of a get, in the answer and in the node's budget. */
-    private JsonText ofRead(ReadOutcome outcome, Answer answer) {
+    private void readEnded(Deque<BatchOperation> ofKey, ReadOutcome outcome, Answer answer) {
         JsonText result = BatchResult.ofRead(
                 answer,
                 outcome instanceof ReadOutcome.Answer found ? found.state().values() : List.of());
-        if (answer.status() != 200 && answer.status() != 300) {
-            return result;
-        }
         long bytes = versionBytes + result.length();
-        if (versionBytes > 0 && bytes > BatchResource.VERSION_BYTES_MAX) {
+        if (answer.status() != 200 && answer.status() != 300) {
+            ended(ofKey, answer, result);
+        } else if (versionBytes > 0 && bytes > BatchResource.VERSION_BYTES_MAX) {
             isAnswerFull = true;
-            return notRun(answerIsFull());
+            running--;
+            skip(ofKey, answerIsFull());
+            proceed();
+        } else if (means.budgets().answers().resize(versionBytes, bytes)) {
+            versionBytes = bytes;
+            ended(ofKey, answer, result);
+        } else {
+            Answer shed = Problem.overloaded("the node is sending too many bytes of answers")
+                    .answer();
+            ended(ofKey, shed, BatchResult.of(shed));
         }
-        if (!means.budgets().answers().resize(versionBytes, bytes)) {
-            atOnce--;
-            return BatchResult.of(Problem.overloaded("the node is sending too many bytes of answers")
-                    .answer());
-        }
-        versionBytes = bytes;
-        return result;
     }
 
     private void ended(Deque<BatchOperation> ofKey, Answer answer, JsonText result) {
         running--;
         atOnce -= answer.isShed() ? 1 : 0;
-        record(ofKey, result);
-        proceed();
-    }
-
-    private void record(Deque<BatchOperation> ofKey, JsonText result) {
         results.set(ofKey.remove().index(), result);
         if (!ofKey.isEmpty()) {
             waiting.addFirst(ofKey);
         }
+        proceed();
+    }
+
+    /** Runs none of the remaining operations of a key, so that they keep their order when they are sent again. */
+    private void skip(Deque<BatchOperation> ofKey, String reason) {
+        ofKey.forEach(operation -> results.set(operation.index(), notRun(reason)));
     }
 
     private void finish() {

@@ -229,7 +229,7 @@ final class KeyResource {
         boolean staysForEver = ttl == 0 && !hasEnd;
         int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : TtlParameter.LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
-            throw Refused.badRequest("Content-Type must have at most " + lengthMax + " ASCII characters"
+            throw Refused.badRequest("Content-Type must have at most " + lengthMax + " printable ASCII characters"
                     + (staysForEver ? "" : " with Stator-Ttl or Stator-Expires"));
         }
         if (type.toLowerCase(Locale.ROOT).contains(TtlParameter.NAME)) {

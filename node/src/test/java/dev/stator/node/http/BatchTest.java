@@ -345,6 +345,15 @@ class BatchTest extends BothVersions {
     }
 
     @Test
+    void writeDoesNotOvertakeAGetOfItsKeyThatWasNotRun() throws Exception {
+        doors.gateway().reads(ScriptedGateway.holding("m".repeat(4 << 20), "text/plain"));
+        String get = "{'op':'get','key':'first'}";
+
+        assertThat(notRun(results(batch(get, get, PUT)))).hasSize(2);
+        assertThat(doors.gateway().writes()).isEmpty();
+    }
+
+    @Test
     void overloadEndsTheBatch() throws Exception {
         doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
 
