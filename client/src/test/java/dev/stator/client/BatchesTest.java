@@ -254,7 +254,7 @@ class BatchesTest {
                 .get();
 
         assertThat(results.values()).hasSize(100_000).hasOnlyElementsOfType(WriteResult.NotApplied.class);
-        assertThat(results.get(Key.of("k99999")).toString()).contains("not sent", "busy");
+        assertThat(results.get(Key.of("k99999"))).asString().contains("not sent", "busy");
     }
 
     @ParameterizedTest
