@@ -88,11 +88,14 @@ class ExamplesIT {
             Shell.Result result = run(proxy.url(), example + " '" + key + "' add jam");
 
             assertThat(result.orFail().out()).matches("cr.+me, jam, milk, rum\n");
-            List<LossyProxy.Request> requests = proxy.requests();
-            assertThat(requests).extracting(LossyProxy.Request::status).startsWith(300, 204, 204);
-            assertThat(requests.get(1).writeId()).isNotEmpty();
-            assertThat(requests.get(1).context()).isNotEmpty();
-            assertThat(requests.get(2)).isEqualTo(requests.get(1));
+            assertThat(proxy.requests().get(0).status()).isEqualTo(300);
+            List<LossyProxy.Request> puts = proxy.requests().stream() // a client repeats a get that is slow
+                    .filter(request -> request.method().equals("PUT"))
+                    .toList();
+            assertThat(puts).extracting(LossyProxy.Request::status).startsWith(204, 204);
+            assertThat(puts.get(0).writeId()).isNotEmpty();
+            assertThat(puts.get(0).context()).isNotEmpty();
+            assertThat(puts.get(1)).isEqualTo(puts.get(0));
         }
         assertThat(client.get(Key.of(key)).join()).isInstanceOf(ReadResult.Found.class);
         assertThat(lines(key).values()).containsExactlyInAnyOrder("milk", "", "", "rum", "crème", "jam");

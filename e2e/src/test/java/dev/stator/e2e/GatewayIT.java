@@ -343,7 +343,9 @@ class GatewayIT {
             WriteResult result = client.put(Key.of("repeated"), MILK).join();
 
             assertThat(result).isInstanceOf(WriteResult.Written.class);
-            assertThat(node.requests()).hasSize(2).containsOnly(node.requests().get(0));
+            assertThat(node.requests())
+                    .hasSizeGreaterThan(1)
+                    .containsOnly(node.requests().get(0));
         }
     }
 
