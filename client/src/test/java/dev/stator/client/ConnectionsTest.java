@@ -16,12 +16,11 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,26 +30,14 @@ import org.junit.jupiter.api.Timeout;
 class ConnectionsTest {
     private static final Key KEY = Key.of("cart");
 
-    private final List<AutoCloseable> opened = new ArrayList<>();
-
-    @AfterEach
-    void closeAll() throws Exception {
-        Collections.reverse(opened);
-        for (AutoCloseable one : opened) {
-            one.close();
-        }
-    }
-
-    private <T extends AutoCloseable> T opened(T one) {
-        opened.add(one);
-        return one;
-    }
+    @AutoClose
+    private final Opened opened = new Opened();
 
     private BlockingClient client(HostNames.Lookup lookup, Address... endpoints) {
         ClientConfig config = ClientConfig.of(List.of(endpoints), FakeNode.caPem())
                 .withoutRing()
                 .withTimeout(Duration.ofSeconds(8));
-        return opened(StatorClient.open(config, lookup)).blocking();
+        return opened.add(StatorClient.open(config, lookup)).blocking();
     }
 
     @Test
@@ -82,14 +69,14 @@ class ConnectionsTest {
     void nodeThatVanishesCostsOneRequestOneAttempt() throws Exception {
         int pooled = 4;
         CountDownLatch arrived = new CountDownLatch(pooled);
-        FakeNode node = opened(FakeNode.answering((exchange, asked) -> {
+        FakeNode node = opened.add(FakeNode.answering((exchange, asked) -> {
             arrived.countDown();
             FakeNode.awaiting(arrived); // so that each request has a connection of its own
             FakeNode.value("milk").answer(exchange, asked);
         }));
-        Relay relay = opened(Relay.before(node.address().port()));
-        FakeNode other = opened(FakeNode.answering(FakeNode.value("milk")));
-        StatorClient client = opened(StatorClient.open(
+        Relay relay = opened.add(Relay.before(node.address().port()));
+        FakeNode other = opened.add(FakeNode.answering(FakeNode.value("milk")));
+        StatorClient client = opened.add(StatorClient.open(
                 ClientConfig.of(List.of(new Address("127.0.0.1", relay.port()), other.address()), FakeNode.caPem())
                         .withoutRing()
                         .withTimeout(Duration.ofSeconds(10))));
@@ -109,7 +96,7 @@ class ConnectionsTest {
 
     @Test
     void nextAddressOfANameIsTriedWhenOneRefuses() throws Exception {
-        FakeNode node = opened(FakeNode.answering(FakeNode.value("milk")));
+        FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
 
         BlockingClient client = client(
                 host -> addresses("127.0.0.2", "127.0.0.1"),
@@ -120,9 +107,9 @@ class ConnectionsTest {
 
     @Test
     void nextAddressOfANameIsTriedWhenOneIsSilent() throws Exception {
-        FakeNode node = opened(FakeNode.answering(FakeNode.value("milk")));
+        FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
         int port = node.address().port();
-        opened(new ServerSocket(port, 0, InetAddress.getByName("127.0.0.2")));
+        opened.add(new ServerSocket(port, 0, InetAddress.getByName("127.0.0.2")));
 
         BlockingClient client = client(host -> addresses("127.0.0.2", "127.0.0.1"), new Address("localhost", port));
 
@@ -131,7 +118,7 @@ class ConnectionsTest {
 
     @Test
     void nameIsLookedUpAgainForEachConnection() throws Exception {
-        FakeNode node = opened(FakeNode.answering(FakeNode.value("milk")));
+        FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
         AtomicInteger lookups = new AtomicInteger();
 
         BlockingClient client = client(
@@ -144,13 +131,13 @@ class ConnectionsTest {
 
     @Test
     void serverWithTheCertificateOfAnotherNameGetsNoRequest() throws Exception {
-        FakeNode node = opened(FakeNode.answering(FakeNode.value("milk")));
+        FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
 
         ClientConfig config = ClientConfig.of(
                         List.of(new Address("other.example", node.address().port())), FakeNode.caPem())
                 .withoutRing()
                 .withTimeout(Duration.ofSeconds(1));
-        StatorClient client = opened(StatorClient.open(config, host -> addresses("127.0.0.1")));
+        StatorClient client = opened.add(StatorClient.open(config, host -> addresses("127.0.0.1")));
 
         assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Failed.class);
         assertThat(node.asked()).isEmpty();
@@ -159,16 +146,16 @@ class ConnectionsTest {
     @Test
     void closingTheClientEndsItsRequests() throws Exception {
         CountDownLatch end = new CountDownLatch(1);
-        opened(end::countDown);
+        opened.add(end::countDown);
         CountDownLatch arrived = new CountDownLatch(1);
-        FakeNode hung = opened(FakeNode.answering((exchange, asked) -> {
+        FakeNode hung = opened.add(FakeNode.answering((exchange, asked) -> {
             arrived.countDown();
             FakeNode.awaiting(end);
         }));
         ClientConfig config = ClientConfig.of(List.of(hung.address()), FakeNode.caPem())
                 .withoutRing()
                 .withConnectionsPerNode(1);
-        StatorClient client = opened(StatorClient.open(config));
+        StatorClient client = opened.add(StatorClient.open(config));
         CompletableFuture<WriteResult> sent = client.put(KEY, new byte[1]);
         CompletableFuture<ReadResult> waiting = client.get(KEY);
         arrived.await();
@@ -181,7 +168,7 @@ class ConnectionsTest {
 
     @Test
     void nodeThatClosesEachConnectionServesAllRequests() throws Exception {
-        FakeNode node = opened(FakeNode.answering((exchange, asked) -> {
+        FakeNode node = opened.add(FakeNode.answering((exchange, asked) -> {
             exchange.getResponseHeaders().set("Connection", "close");
             FakeNode.value("milk").answer(exchange, asked);
         }));
@@ -189,7 +176,7 @@ class ConnectionsTest {
                 .withoutRing()
                 .withConnectionsPerNode(1)
                 .withTimeout(Duration.ofSeconds(10));
-        StatorClient client = opened(StatorClient.open(config));
+        StatorClient client = opened.add(StatorClient.open(config));
 
         List<CompletableFuture<ReadResult>> reads = List.of(client.get(KEY), client.get(KEY), client.get(KEY));
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.Authority;
 import dev.stator.ring.Key;
-import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,10 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -106,8 +102,8 @@ class AbandonedWriteIT {
     /** Sends the preface and empty settings, and waits until the node has begun HTTP/2. */
     private static Socket http2(Cluster cluster, Cluster.Node node) throws Exception {
         URI url = URI.create(node.url());
-        SSLSocket socket =
-                (SSLSocket) trusting(cluster.ca()).getSocketFactory().createSocket(url.getHost(), url.getPort());
+        SSLSocket socket = (SSLSocket)
+                Authority.trusting(cluster.ca()).getSocketFactory().createSocket(url.getHost(), url.getPort());
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
         socket.setSSLParameters(parameters);
@@ -132,7 +128,7 @@ class AbandonedWriteIT {
 
     /** Puts and deletes at the first two nodes, in both versions of HTTP, each with an open connection. */
     private static List<Attempt> attempts(Cluster cluster) throws Exception {
-        SSLContext tls = trusting(cluster.ca());
+        SSLContext tls = Authority.trusting(cluster.ca());
         List<Attempt> attempts = new ArrayList<>();
         for (Cluster.Node node : cluster.nodes().subList(0, 2)) {
             for (HttpClient.Version version : HttpClient.Version.values()) {
@@ -157,19 +153,5 @@ class AbandonedWriteIT {
             }
         }
         return attempts;
-    }
-
-    private static SSLContext trusting(Path ca) throws Exception {
-        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-        authorities.load(null, null);
-        try (InputStream pem = Files.newInputStream(ca)) {
-            authorities.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(authorities);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, trust.getTrustManagers(), null);
-        return tls;
     }
 }

@@ -1,5 +1,6 @@
 package dev.stator.e2e;
 
+import dev.stator.e2e.large.Authority;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -78,7 +79,7 @@ final class HotUsers implements AutoCloseable {
      */
     public static void main(String[] words) throws Exception {
         HttpClient http = HttpClient.newBuilder()
-                .sslContext(Flood.trusting(Path.of(words[0])))
+                .sslContext(Authority.trusting(Path.of(words[0])))
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         byte[] value = new byte[Integer.parseInt(words[1])];

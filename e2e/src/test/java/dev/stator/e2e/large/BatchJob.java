@@ -1,9 +1,7 @@
 package dev.stator.e2e.large;
 
 import dev.stator.client.BlockingClient;
-import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
-import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.net.URI;
@@ -171,11 +169,7 @@ final class BatchJob {
     }
 
     private static long done(Collection<?> results) {
-        return results.stream()
-                .filter(result -> result instanceof WriteResult.Written
-                        || result instanceof ReadResult.Found
-                        || result instanceof ReadResult.Siblings)
-                .count();
+        return results.stream().filter(Users::isServed).count();
     }
 
     private List<Long> numbers(int count) {

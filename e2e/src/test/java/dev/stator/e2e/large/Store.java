@@ -7,13 +7,9 @@ import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** One local store in a {@link Workspace}, driven by the {@code stator} command. */
 final class Store {
@@ -89,23 +83,11 @@ final class Store {
 
     /** Returns a client for HTTP/1.1 that trusts the store. */
     HttpClient httpClient() throws IOException {
-        try (InputStream pem =
-                Files.newInputStream(Path.of(file("cluster.json").path("ca").asText()))) {
-            KeyStore authorities = KeyStore.getInstance("PKCS12");
-            authorities.load(null, null);
-            authorities.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities);
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, trust.getTrustManagers(), null);
-            return HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(tls)
-                    .build();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the store's authority cannot be read", e);
-        }
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(Authority.trusting(
+                        Path.of(file("cluster.json").path("ca").asText())))
+                .build();
     }
 
     /** Waits until no node compacts, compares or builds an index, and has not for a moment. */

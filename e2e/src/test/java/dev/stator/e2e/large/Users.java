@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and overwrites loaded keys, chosen uniformly, until it is closed. At a fixed rate a latency counts from the
@@ -73,6 +74,13 @@ final class Users implements AutoCloseable {
         }
     }
 
+    /** Returns whether a loaded key was read or written. */
+    static boolean isServed(@Nullable Object result) {
+        return result instanceof WriteResult.Written
+                || result instanceof ReadResult.Found
+                || result instanceof ReadResult.Siblings;
+    }
+
     private Users started() {
         thread.setDaemon(true);
         thread.start();
@@ -100,9 +108,7 @@ final class Users implements AutoCloseable {
         CompletableFuture<?> answer = isRead ? client.get(key) : client.put(key, data.value(number));
         var unused = answer.whenComplete((result, failure) -> {
             latencies.recordValue(Math.max(0, System.nanoTime() - begun));
-            if (!(result instanceof WriteResult.Written
-                    || result instanceof ReadResult.Found
-                    || result instanceof ReadResult.Siblings)) {
+            if (!isServed(result)) {
                 failed.incrementAndGet();
             }
             free.release();
