@@ -9,6 +9,7 @@ import dev.stator.client.Context;
 import dev.stator.client.ReadResult;
 import dev.stator.client.Sibling;
 import dev.stator.client.StatorClient;
+import dev.stator.client.StoppedException;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -104,11 +105,15 @@ final class GetCommand extends Subcommand {
         AtomicLong bytes = new AtomicLong();
         Iterator<Key> wanted =
                 keys.stream().takeWhile(key -> bytes.get() <= HELD_BYTES_MAX).iterator();
-        client.blocking().getAll(wanted, (key, result) -> {
-            if (bytes.addAndGet(bytesOf(result)) <= HELD_BYTES_MAX) {
-                results.put(key, result);
-            }
-        });
+        try {
+            client.blocking().getAll(wanted, (key, result) -> {
+                if (bytes.addAndGet(bytesOf(result)) <= HELD_BYTES_MAX) {
+                    results.put(key, result);
+                }
+            });
+        } catch (StoppedException e) {
+            return results; // among them are the failures, of which the first one ends the command
+        }
         return results;
     }
 

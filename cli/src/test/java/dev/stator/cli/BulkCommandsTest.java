@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -240,6 +241,17 @@ class BulkCommandsTest {
         Called.with(store.called("delete", "a", "--prefix", "b"))
                 .isError(Main.MISUSED)
                 .says("neither KEY");
+    }
+
+    @Test
+    void getOfManyKeysNamesTheFirstThatFails(@TempDir Path other) throws Exception {
+        String[] words = Stream.concat(
+                        Stream.of("get"), IntStream.range(0, 3_000).mapToObj(i -> "k" + i))
+                .toArray(String[]::new);
+
+        try (FakeStore failing = new FakeStore(other).answers(507, "text/plain", "no room")) {
+            Called.with(failing.called(words)).isError(1).says("'k0': ", "no room");
+        }
     }
 
     @Test
