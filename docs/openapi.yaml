@@ -174,12 +174,14 @@ paths:
         is no snapshot.
 
         With `key` the request is the same as `getValue`. Only this form takes `version`, `If-Match` and
-        `If-None-Match`, and it does not take `prefix`, `after`, `limit` or `values`.
+        `If-None-Match`, and it does not take the parameters of a list, such as `prefix` and `limit`.
       parameters:
         - $ref: '#/components/parameters/Prefix'
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Values'
+        - $ref: '#/components/parameters/Segment'
+        - $ref: '#/components/parameters/AllReplicas'
         - $ref: '#/components/parameters/KeyInsteadOfList'
         - $ref: '#/components/parameters/Version'
         - $ref: '#/components/parameters/IfMatch'
@@ -213,6 +215,8 @@ paths:
         - $ref: '#/components/parameters/After'
         - $ref: '#/components/parameters/Limit'
         - $ref: '#/components/parameters/Values'
+        - $ref: '#/components/parameters/Segment'
+        - $ref: '#/components/parameters/AllReplicas'
         - $ref: '#/components/parameters/KeyInsteadOfList'
         - $ref: '#/components/parameters/Version'
         - $ref: '#/components/parameters/IfMatch'
@@ -591,6 +595,19 @@ components:
       name: values
       in: query
       description: With `true` each line also has the `versions` of its key.
+      schema: {type: boolean}
+    Segment:
+      name: segment
+      in: query
+      description: |
+        The list has only this range of the ring. It is an index from 0 and a count, which is at most the number of
+        partitions. The segments of one count have each key once, and can be listed in parallel.
+      schema: {type: string, pattern: '^[0-9]{1,9}/[0-9]{1,9}$'}
+      example: 0/4
+    AllReplicas:
+      name: allReplicas
+      in: query
+      description: With `true` the list asks all reachable replicas of a key. It still needs answers from only R.
       schema: {type: boolean}
     Owners:
       name: owners

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * {@code /v1/keys} (docs/API.md): translates a request for a page of keys, and its outcome. A cursor is the {@link
- * OpaqueText} of the prefix's hash and the place behind which the next page begins. Any thread.
+ * OpaqueText} of the list's hash and the place behind which the next page begins. Any thread.
  */
 final class KeyListResource {
     /** The type of the answer, and other names that clients have for it. */
@@ -39,15 +39,26 @@ final class KeyListResource {
     }
 
     void get(Target.OfKeys target, int timeout, Consumer<Answer> then) throws Refused {
-        KeysQuery.Place from =
-                target.after().isPresent() ? place(target.after().get(), target.prefix()) : KeysQuery.Place.FIRST;
-        KeysQuery query = new KeysQuery(target.prefix(), from, target.limit(), target.withValues());
+        KeysQuery.Segment segment = target.segment();
+        if (segment.count() > partitions) {
+            throw Refused.badRequest("segment: the store has " + partitions
+                    + " partitions, so a list has at most as many segments, not " + segment.count());
+        }
+        KeysQuery.Place from = target.after().isPresent()
+                ? place(target.after().get(), hash(target.prefix(), segment))
+                : new KeysQuery.Place(segment.firstPartition(partitions), Optional.empty());
+        if (from.partition() < segment.firstPartition(partitions)
+                || from.partition() >= segment.endPartition(partitions)) {
+            throw Refused.badRequest("after: the cursor is outside the segment");
+        }
+        KeysQuery query = new KeysQuery(
+                target.prefix(), from, target.limit(), target.withValues(), segment, target.asksAllOwners());
         gateway.keys(query, timeout, outcome -> then.accept(keys.guarded(false, () -> answer(query, outcome))));
     }
 
     private Answer answer(KeysQuery query, KeysOutcome outcome) {
         if (outcome instanceof KeysOutcome.Page page) {
-            Optional<String> cursor = page.next().map(next -> cursor(next, query.prefix()));
+            Optional<String> cursor = page.next().map(next -> cursor(next, hash(query.prefix(), query.segment())));
             return new Answer(200)
                     .header("content-type", Headers.JSON_LINES)
                     .body(KeyLines.body(page.keys(), query.withValues(), cursor));
@@ -59,17 +70,17 @@ final class KeyListResource {
         throw new IllegalStateException("no such outcome: " + outcome);
     }
 
-    private String cursor(KeysQuery.Place place, Optional<Key> prefix) {
-        ByteSink sink = cursors.begin().int64(hash(prefix)).varint(place.partition());
+    private String cursor(KeysQuery.Place place, long hash) {
+        ByteSink sink = cursors.begin().int64(hash).varint(place.partition());
         place.after().ifPresent(key -> sink.raw(key.bytes()));
         return cursors.end(sink);
     }
 
-    private KeysQuery.Place place(String cursor, Optional<Key> prefix) throws Refused {
+    private KeysQuery.Place place(String cursor, long hash) throws Refused {
         try {
             ByteSource source = cursors.read(cursor);
-            if (source.int64() != hash(prefix)) {
-                throw new MalformedBytesException("the cursor is of a list with another prefix");
+            if (source.int64() != hash) {
+                throw new MalformedBytesException("the cursor is of a list with another prefix or segment");
             }
             int partition = source.count(partitions - 1);
             boolean isAfterKey = source.remaining() > 0;
@@ -80,7 +91,9 @@ final class KeyListResource {
         }
     }
 
-    private static long hash(Optional<Key> prefix) {
-        return prefix.map(key -> WriteIdentity.hash(key.bytes())).orElse(0L);
+    /** For the whole ring it is the hash of the prefix, which nodes without segments expect. */
+    private static long hash(Optional<Key> prefix, KeysQuery.Segment segment) {
+        long ofSegment = (long) segment.index() << Integer.SIZE | (segment.count() - 1);
+        return prefix.map(key -> WriteIdentity.hash(key.bytes())).orElse(0L) ^ ofSegment;
     }
 }

@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import dev.stator.node.message.KeysQuery;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -30,7 +31,14 @@ sealed interface Target {
      *
      * @param after the cursor of the page before
      */
-    record OfKeys(Optional<Key> prefix, Optional<String> after, int limit, boolean withValues) implements Target {}
+    record OfKeys(
+            Optional<Key> prefix,
+            Optional<String> after,
+            int limit,
+            boolean withValues,
+            KeysQuery.Segment segment,
+            boolean asksAllOwners)
+            implements Target {}
 
     /** {@code /v1/ring}. */
     record OfRing(boolean withOwners) implements Target {}
@@ -65,7 +73,7 @@ sealed interface Target {
                     .findFirst();
             return key.isPresent()
                     ? ofKey(parameters(query, "key", "version"), "?" + key.get() + "&version=")
-                    : keys(parameters(query, "prefix", "after", "limit", "values"));
+                    : keys(parameters(query, "prefix", "after", "limit", "values", "segment", "allReplicas"));
         }
         if (path.startsWith(KEYS)) {
             return new OfKey(
@@ -136,7 +144,20 @@ sealed interface Target {
                 prefix.length == 0 ? Optional.empty() : Optional.of(Key.of(prefix)),
                 Optional.ofNullable(parameters.get("after")),
                 digits.length() > 6 ? LIMIT_MAX : Math.min(LIMIT_MAX, Integer.parseInt(digits)),
-                flag(parameters, "values"));
+                flag(parameters, "values"),
+                segment(parameters.getOrDefault("segment", "0/1")),
+                flag(parameters, "allReplicas"));
+    }
+
+    private static KeysQuery.Segment segment(String text) throws Refused {
+        if (text.matches("[0-9]{1,9}/[0-9]{1,9}")) {
+            int index = Integer.parseInt(text.substring(0, text.indexOf('/')));
+            int count = Integer.parseInt(text.substring(text.indexOf('/') + 1));
+            if (index < count) {
+                return new KeysQuery.Segment(index, count);
+            }
+        }
+        throw Refused.badRequest("segment must be an index from 0 and a count, as 0/4 to 3/4, not '" + text + "'");
     }
 
     private static boolean flag(Map<String, String> parameters, String name) throws Refused {

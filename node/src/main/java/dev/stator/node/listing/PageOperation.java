@@ -34,6 +34,7 @@ final class PageOperation {
 
     private final Ports ports;
     private final int partitions;
+    private final int endPartition;
     private final KeysQuery query;
     private final Stretch.Shards shards;
     private final Consumer<KeysOutcome> then;
@@ -57,6 +58,7 @@ final class PageOperation {
             Consumer<KeysOutcome> then) {
         this.ports = ports;
         this.partitions = partitions;
+        this.endPartition = query.segment().endPartition(partitions);
         this.query = query;
         this.place = query.from();
         this.shards = shards;
@@ -83,7 +85,9 @@ final class PageOperation {
             return;
         }
         int wanted = Math.min(query.limit() - keys.size(), Reply.Page.RECORDS_MAX);
-        shards.ask(new Stretch.Question(place, query.prefix(), wanted, query.withValues()), stretch -> {
+        Stretch.Question question = new Stretch.Question(
+                place, endPartition, query.prefix(), wanted, query.withValues(), query.asksAllOwners());
+        shards.ask(question, stretch -> {
             if (isEnded) {
                 return;
             }
@@ -103,7 +107,7 @@ final class PageOperation {
     private void addOrEnd(Stretch.Known stretch) {
         boolean isAdded = add(stretch);
         if (!isAdded
-                || place.partition() == partitions
+                || place.partition() == endPartition
                 || keys.size() == query.limit()
                 || ports.clock().monotonic().isAfter(keys.isEmpty() ? endIfEmpty : end)) {
             end();
@@ -152,7 +156,7 @@ final class PageOperation {
         }
         isEnded = true;
         deadline.cancel();
-        Optional<KeysQuery.Place> next = place.partition() == partitions ? Optional.empty() : Optional.of(place);
+        Optional<KeysQuery.Place> next = place.partition() == endPartition ? Optional.empty() : Optional.of(place);
         then.accept(hasMoved() ? new KeysOutcome.Page(keys, next) : failure);
         ports.values().give(heldBytes);
         freed.run();

@@ -13,8 +13,19 @@ import java.util.function.Consumer;
  * stretch have the same owners.
  */
 public sealed interface Stretch {
-    /** The question for a stretch. {@code recordsMax} limits the records of each owner. */
-    record Question(KeysQuery.Place from, Optional<Key> prefix, int recordsMax, boolean withValues) {}
+    /**
+     * The question for a stretch.
+     *
+     * @param end the partition before which the stretch ends at the latest
+     * @param recordsMax limits the records of each owner
+     */
+    record Question(
+            KeysQuery.Place from,
+            int end,
+            Optional<Key> prefix,
+            int recordsMax,
+            boolean withValues,
+            boolean asksAllOwners) {}
 
     /**
      * @param keys those that have a value, in the order of positions and keys

@@ -14,6 +14,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
 import dev.stator.ring.StoreId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The stretch has the next partitions that the same owners have. In a small cluster, these are all.
  *   <li>This node comes first if it is an owner, then the nearest others. One more is asked after each refusal, and all
  *       others after {@value #HEDGE_MILLIS} ms.
+ *   <li>A question for all owners goes to each reachable one at once, and waits until each has answered or failed.
  *   <li>If values are wanted, the first owner sends them, and the others send what they know without bytes. If a
  *       version then lacks its bytes, all are asked again for values.
  * </ol>
@@ -47,6 +49,7 @@ final class StretchOperation {
     private final Consumer<Stretch> then;
     private StretchDecision decision;
     private List<StoreId> notAsked = List.of();
+    private final Set<StoreId> ended = new HashSet<>(); // the owners that have answered or failed
     private boolean wantsAllValues;
     private boolean isAnyOlder;
     private int unanswered;
@@ -57,15 +60,15 @@ final class StretchOperation {
         this.context = context;
         this.view = view;
         this.placement = view.ring().placement(question.from().partition());
-        this.end = endOfStretch(view.ring(), question.from().partition());
+        this.end = endOfStretch(view.ring(), question.from().partition(), question.end());
         this.question = question;
         this.then = then;
         this.decision = new StretchDecision(context.readQuorum(), end);
     }
 
-    private static int endOfStretch(RingState ring, int first) {
+    private static int endOfStretch(RingState ring, int first, int endMax) {
         Set<StoreId> owners = Set.copyOf(ring.placement(first).readers());
-        int limit = Math.min(ring.partitions(), first + PARTITIONS_MAX);
+        int limit = Math.min(endMax, first + PARTITIONS_MAX);
         int end = first + 1;
         while (end < limit
                 && owners.containsAll(ring.placement(end).readers())
@@ -78,6 +81,7 @@ final class StretchOperation {
     void start() {
         round++;
         unanswered = 0;
+        ended.clear();
         decision = new StretchDecision(context.readQuorum(), end);
         notAsked = new ArrayList<>();
         if (placement.readers().contains(view.self())) {
@@ -85,7 +89,11 @@ final class StretchOperation {
         }
         notAsked.addAll(view.othersByReach(placement.readers(), context.ports().network()::roundTripMillis));
         hedge = context.ports().timers().after(HEDGE_MILLIS, () -> ask(notAsked.size()));
-        ask(context.readQuorum());
+        ask(question.asksAllOwners() ? Math.max(context.readQuorum(), reachableOwners()) : context.readQuorum());
+    }
+
+    private int reachableOwners() {
+        return (int) placement.readers().stream().filter(view::isReachable).count();
     }
 
     private void ask(int count) {
@@ -101,6 +109,7 @@ final class StretchOperation {
         RequestId id = context.calls().open(owner, KeysRequest.WAIT_MILLIS, reply -> {
             if (mine == round) {
                 unanswered--;
+                ended.add(owner);
                 replied(owner, reply);
             }
         });
@@ -132,7 +141,7 @@ final class StretchOperation {
                 return; // the operation has ended in that call
             }
         }
-        if (decision.isEnough()) {
+        if (decision.isEnough() && !(question.asksAllOwners() && isAnyReachableOwnerAwaited())) {
             Stretch.Known merged =
                     decision.merged(context.ports().clock().wall().millis());
             if (question.withValues() && !wantsAllValues && !isWhole(merged)) {
@@ -145,6 +154,10 @@ final class StretchOperation {
         } else if (unanswered == 0) {
             end(new Stretch.Unknown(failure()));
         }
+    }
+
+    private boolean isAnyReachableOwnerAwaited() {
+        return placement.readers().stream().anyMatch(owner -> view.isReachable(owner) && !ended.contains(owner));
     }
 
     private static boolean isWhole(Stretch.Known merged) {

@@ -133,6 +133,24 @@ class KeyListTest extends BothVersions {
     }
 
     @Test
+    void segmentBeginsAtItsFirstPartitionAndHasCursorsOfItsOwn() throws Exception {
+        send("GET", "/v1/keys?segment=1/2&allReplicas=true");
+        KeysQuery first = doors.gateway().queries().get(0);
+        KeysQuery.Place behind = new KeysQuery.Place(first.from().partition(), Optional.of(Key.of("k")));
+        doors.gateway().lists(new KeysOutcome.Page(List.of(), Optional.of(behind)));
+
+        String cursor = json(send("GET", "/v1/keys?segment=1/2")).get("after").textValue();
+        send("GET", "/v1/keys?segment=1%2F2&after=" + cursor);
+
+        assertThat(first.from().partition()).isPositive();
+        assertThat(first.asksAllOwners()).isTrue();
+        assertThat(doors.gateway().queries().get(2))
+                .isEqualTo(new KeysQuery(Optional.empty(), behind, 1_000, false, new KeysQuery.Segment(1, 2), false));
+        assertRefused("/v1/keys?after=" + cursor, "another prefix or segment");
+        assertRefused("/v1/keys?segment=0/2&after=" + cursor, "another prefix or segment");
+    }
+
+    @Test
     void cursorOfAnotherStoreIsRefused() throws Exception {
         OpaqueText other = new OpaqueText("cursor", 64, "another cluster");
 
@@ -148,6 +166,11 @@ class KeyListTest extends BothVersions {
         "limit=ten, limit must be a number from 1 on",
         "limit=1&limit=2, given more than once",
         "values=yes, values must be true or false",
+        "segment=2/2, segment must be an index from 0 and a count",
+        "segment=0/0, segment must be an index from 0 and a count",
+        "segment=3, segment must be an index from 0 and a count",
+        "segment=0/999999999, so a list has at most as many segments",
+        "allReplicas=yes, allReplicas must be true or false",
         "=a, unknown query parameter",
         "after=, the cursor is cut short",
         "after=x%21, the cursor is not base64url",

@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 class ListingStoriesTest {
     private static final KeysQuery ALL = new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, false);
 
+    private static final KeysQuery FROM_ALL_OWNERS =
+            new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, true, KeysQuery.Segment.WHOLE, true);
+
     private final Story story = Story.of(3, 2, 2, "1", "2", "3", "4");
 
     private static ClientWrite put(String key, String value) {
@@ -95,6 +98,30 @@ class ListingStoriesTest {
                 .isTrue();
 
         assertThat(keys(story.node("3").list(ALL))).containsExactly("milk");
+    }
+
+    @Test
+    void keyThatOnlyOneOwnerHasIsListedWhenAllAreAsked() {
+        Story loose = Story.of(3, 1, 1, "1", "2", "3");
+        loose.hold("1", "2");
+        loose.hold("1", "3");
+        loose.node("1").written(put("milk", "1"));
+        loose.loseHeldAndRelease();
+
+        assertThat(keys(loose.node("3").list(ALL))).isEmpty();
+        assertThat(((KeysOutcome.Page) loose.node("3").list(FROM_ALL_OWNERS)).keys())
+                .singleElement()
+                .satisfies(key -> assertThat(Story.valuesOf(key.state())).containsExactly("1"));
+    }
+
+    @Test
+    void listOfAllOwnersNeedsOnlyAQuorum() {
+        story.node("1").written(put("milk", "1"));
+        story.hold("1", "2");
+        assertThat(keys(story.node("1").list(FROM_ALL_OWNERS))).containsExactly("milk");
+
+        story.hold("1", "3");
+        assertThat(story.node("1").list(FROM_ALL_OWNERS)).isEqualTo(new ReadOutcome.QuorumNotMet(1, 2));
     }
 
     @Test
