@@ -14,9 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,13 +82,13 @@ final class ImportCommand extends Subcommand {
                 work.run(source);
             } catch (IOException e) {
                 BatchReport part = work.end();
-                print(part);
+                ImportSummary.print(part, terminal());
                 part.mistakes().forEach(terminal().err()::println);
                 throw unreadable(e);
             }
             BatchReport report = work.end();
-            print(report);
-            requireWhole(report);
+            ImportSummary.print(report, terminal());
+            ImportSummary.requireImported(report, terminal(), name());
             if (isStrict && !warnings.isEmpty()) {
                 throw new Failure(name() + " has caused warnings, and --strict is set");
             }
@@ -129,34 +126,5 @@ final class ImportCommand extends Subcommand {
 
     private Failure unreadable(IOException reason) {
         return Failure.of("cannot read " + name(), reason);
-    }
-
-    private void print(BatchReport report) {
-        List<String> parts = new ArrayList<>();
-        parts.add(Keys.counted(report.written()) + " written");
-        add(parts, report.same(), "unchanged");
-        add(parts, report.kept(), "kept, since the store has newer values (--replace replaces them)");
-        add(parts, report.expired(), "expired");
-        terminal().endProgress();
-        terminal().out().println(String.join(", ", parts));
-    }
-
-    private static void add(List<String> parts, long count, String what) {
-        if (count > 0) {
-            parts.add(String.format(Locale.ROOT, "%,d %s", count, what));
-        }
-    }
-
-    private void requireWhole(BatchReport report) throws Failure {
-        if (report.failed() > 1 || report.stop().isPresent()) {
-            report.mistakes().forEach(terminal().err()::println);
-        }
-        if (report.stop().isPresent()) {
-            throw new Failure("stopped at " + report.stop().get() + "; start the import again to go on");
-        }
-        if (report.failed() > 0) {
-            String which = report.failed() == 1 ? ": " + report.mistakes().get(0) : "";
-            throw new Failure(Keys.counted(report.failed()) + " of " + name() + " failed" + which);
-        }
     }
 }

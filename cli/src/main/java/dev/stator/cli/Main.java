@@ -43,8 +43,8 @@ public final class Main implements Callable<Integer> {
 
     /** In the order of the help. */
     private static final List<String> COMMANDS =
-            List.of(("up down stop start status ring get put delete keys import export plan bench apply completion help"
-                            + " supervise")
+            List.of(("up down stop start status ring get put delete keys import export backup restore plan bench apply"
+                            + " completion help supervise")
                     .split(" "));
 
     private final Terminal terminal;
@@ -142,6 +142,8 @@ public final class Main implements Callable<Integer> {
             case "keys" -> new KeysCommand();
             case "import" -> new ImportCommand();
             case "export" -> new ExportCommand();
+            case "backup" -> new BackupCommand();
+            case "restore" -> new RestoreCommand();
             case "plan" -> new PlanCommand();
             case "bench" -> new BenchCommand();
             case "apply" -> new ApplyCommand();

@@ -10,6 +10,6 @@ class HouseRulesTest extends HouseRules {
         super(
                 "dev.stator.cli",
                 Set.of("dev.stator.ring", "dev.stator.client", "dev.stator.node", "dev.stator.operator"),
-                Map.of("bench", Set.of(), "data", Set.of(), "local", Set.of()));
+                Map.of("backup", Set.of("data", "local"), "bench", Set.of(), "data", Set.of(), "local", Set.of()));
     }
 }

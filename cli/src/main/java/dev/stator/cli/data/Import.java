@@ -65,6 +65,26 @@ public final class Import {
         }
     }
 
+    /**
+     * Begins to write the next keys of an export, which has no key twice.
+     *
+     * @return whether more keys may follow
+     */
+    public boolean add(ExportFile file, int keysMax) throws IOException, InterruptedException {
+        for (int i = 0; i < keysMax && !file.isEnd(); i++) {
+            Optional<Line.Entry> entry = file.next();
+            if (entry.isPresent()) {
+                add(Shown.quoted(KeyNames.of(entry.get().key())), entry.get());
+            }
+        }
+        return !file.isEnd();
+    }
+
+    /** Returns whether the store has failed, so that further keys would fail too. */
+    public boolean isStopped() {
+        return batch.isStopped();
+    }
+
     /** Waits for the keys under way. */
     public BatchReport end() throws InterruptedException {
         return batch.end();
@@ -82,11 +102,15 @@ public final class Import {
                         file.place(earlier) + " has the key " + Shown.quoted(KeyNames.of(entry.key())) + " already");
                 return;
             }
-            long bytes = entry.versions().stream()
-                    .mapToLong(version -> version.value().length)
-                    .sum();
-            batch.add(place, bytes, new KeyImport(entry));
+            add(place, entry);
         }
+    }
+
+    private void add(String place, Line.Entry entry) throws InterruptedException {
+        long bytes = entry.versions().stream()
+                .mapToLong(version -> version.value().length)
+                .sum();
+        batch.add(place, bytes, new KeyImport(entry));
     }
 
     /** The work on one key. Its tries follow one another. */

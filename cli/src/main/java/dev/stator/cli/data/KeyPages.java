@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -25,19 +25,39 @@ public final class KeyPages {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TRIES_MAX = 6;
     private static final long FIRST_PAUSE_MILLIS = 200;
+    private static final byte[] CURSOR_START = "{\"after\"".getBytes(StandardCharsets.UTF_8);
+
+    /** After a longer page, which has a large key, the next one is not fetched ahead. */
+    private static final int AHEAD_BYTES_MAX = 4 << 20;
 
     private final StatorClient client;
     private final String path;
-    private String after = "";
+    private String after;
     private boolean isEnd;
-    private CompletableFuture<StatorClient.Fetched> next;
+    private Optional<CompletableFuture<StatorClient.Fetched>> ahead;
 
     /** @param prefix of the wanted keys; empty for all */
     public KeyPages(StatorClient client, String prefix, boolean withValues) {
-        this.client = client;
-        this.path = "/v1/keys?prefix=" + encoded(prefix) + (withValues ? "&values=true" : "");
-        this.next = client.fetch(path);
+        this(client, "/v1/keys?prefix=" + encoded(prefix) + (withValues ? "&values=true" : ""), "");
     }
+
+    /**
+     * @param path of the first page, with a query
+     * @param after the {@link #cursor} of an earlier list with that path; empty to begin at its start
+     */
+    public KeyPages(StatorClient client, String path, String after) {
+        this.client = client;
+        this.path = path;
+        this.after = after;
+        this.ahead = Optional.of(client.fetch(nextPath()));
+    }
+
+    /**
+     * The lines of a page, without its cursor.
+     *
+     * @param length how many bytes of the body they have
+     */
+    public record Page(byte[] body, int length, int keys) {}
 
     /** What is written for each key. */
     public enum Format {
@@ -90,33 +110,62 @@ public final class KeyPages {
      * @throws ListingFailed if the store does not answer, or refuses
      */
     public List<String> take() throws ListingFailed, IOException, InterruptedException {
-        Answer page = page();
-        List<String> lines = new ArrayList<>(page.text().lines().toList());
-        String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
-        isEnd = !last.startsWith("{\"after\"");
-        if (!isEnd) {
-            lines.remove(lines.size() - 1);
-            after = "&after=" + encoded(JSON.readTree(last).path("after").asText());
-            next = client.fetch(path + after);
-        }
-        return lines;
+        Page page = takeBytes();
+        return new String(page.body(), 0, page.length(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
     }
 
-    private Answer page() throws ListingFailed, InterruptedException {
-        String reason = "";
-        for (int tries = 0; tries < TRIES_MAX; tries++) {
-            StatorClient.Fetched fetched = next.join();
-            if (fetched instanceof StatorClient.Page page) {
-                if (page.answer().status() == 200) {
-                    return page.answer();
-                }
-                throw new ListingFailed(Shown.all(page.answer().reason()));
-            }
-            reason = ((StatorClient.Nothing) fetched).reason();
-            Thread.sleep(FIRST_PAUSE_MILLIS << tries);
-            next = client.fetch(path + after);
+    /** The same as {@link #take}, without decoding the lines. */
+    public Page takeBytes() throws ListingFailed, IOException, InterruptedException {
+        Answer answer = answer(client, nextPath(), ahead.orElseGet(() -> client.fetch(nextPath())));
+        if (answer.status() != 200) {
+            throw new ListingFailed(Shown.all(answer.reason()));
         }
-        throw new ListingFailed(reason);
+        byte[] body = answer.body();
+        int lines = 0;
+        int last = 0;
+        for (int i = 0; i < body.length - 1; i++) {
+            if (body[i] == '\n') {
+                lines++;
+                last = i + 1;
+            }
+        }
+        int startEnd = Math.min(body.length, last + CURSOR_START.length);
+        isEnd = !Arrays.equals(body, last, startEnd, CURSOR_START, 0, CURSOR_START.length);
+        if (isEnd) {
+            return new Page(body, body.length, body.length == 0 ? 0 : lines + 1);
+        }
+        after = JSON.readTree(body, last, body.length - last).path("after").asText();
+        ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath()));
+        return new Page(body, last, lines);
+    }
+
+    /** Returns the cursor behind the pages that were taken; nothing at the end. */
+    public Optional<String> cursor() {
+        return isEnd ? Optional.empty() : Optional.of(after);
+    }
+
+    private String nextPath() {
+        return after.isEmpty() ? path : path + "&after=" + encoded(after);
+    }
+
+    /**
+     * Waits for an answer of any status, and asks again, with growing pauses, while no node gives one.
+     *
+     * @param first the request that has been sent
+     */
+    public static Answer answer(StatorClient client, String path, CompletableFuture<StatorClient.Fetched> first)
+            throws ListingFailed, InterruptedException {
+        StatorClient.Fetched fetched = first.join();
+        for (int tries = 0; fetched instanceof StatorClient.Nothing nothing; tries++) {
+            if (tries == TRIES_MAX) {
+                throw new ListingFailed(nothing.reason());
+            }
+            Thread.sleep(FIRST_PAUSE_MILLIS << tries);
+            fetched = client.fetch(path).join();
+        }
+        return ((StatorClient.Page) fetched).answer();
     }
 
     /** Reads the key of a line. */

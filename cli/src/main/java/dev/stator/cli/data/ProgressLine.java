@@ -4,20 +4,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows how far a command is, a few times a second. */
-final class ProgressLine {
+/** Shows how far a command is, a few times a second. Any thread. */
+public final class ProgressLine {
     private static final long PAUSE_NANOS = 250_000_000;
 
     private final Consumer<String> show;
     private final long begunNanos = System.nanoTime();
     private long shownNanos = begunNanos;
 
-    ProgressLine(Consumer<String> show) {
+    public ProgressLine(Consumer<String> show) {
         this.show = show;
     }
 
     /** @param fraction how much is done, from 0 to 1, where the end is known */
-    void show(long keys, Optional<Double> fraction) {
+    public synchronized void show(long keys, Optional<Double> fraction) {
         long now = System.nanoTime();
         if (now - shownNanos >= PAUSE_NANOS) {
             shownNanos = now;

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses times as RFC 3339, HTTP and databases write them. A time without a zone is not guessed. Pure. */
-final class Times {
+public final class Times {
     private static final Pattern NUMERIC = Pattern.compile("(?<day>[-0-9]{10})[T ](?<minute>\\d\\d:\\d\\d)"
             + "(?<second>:[0-9.,]+)? ?(?:Z|UTC|GMT|(?<hours>[-+]\\d\\d):?(?<minutes>\\d\\d)?(?: [A-Z]+)?)");
 
     private Times() {}
 
-    static Optional<Instant> parse(String text) {
+    public static Optional<Instant> parse(String text) {
         Matcher time = NUMERIC.matcher(text.strip().toUpperCase(Locale.ROOT));
         try {
             return Optional.of(

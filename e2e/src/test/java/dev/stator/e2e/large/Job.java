@@ -15,7 +15,8 @@ enum Job {
     REGION_RETURNS,
     LATENCY,
     IMPORT,
-    BATCH;
+    BATCH,
+    BACKUP;
 
     static Job named(String word) {
         return Stream.of(values())
@@ -51,6 +52,7 @@ enum Job {
             case LATENCY -> LatencyJob.run(run);
             case IMPORT -> ImportJob.run(run);
             case BATCH -> BatchJob.run(run);
+            case BACKUP -> BackupJob.run(run);
         }
     }
 }

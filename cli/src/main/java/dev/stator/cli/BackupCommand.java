@@ -1,0 +1,124 @@
+package dev.stator.cli;
+
+import dev.stator.cli.backup.Backup;
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Header;
+import dev.stator.cli.backup.Share;
+import dev.stator.cli.backup.Source;
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stator backup}. */
+@Command(
+        name = "backup",
+        description = "Backs a running store up to an S3 bucket or a directory, or lists its backups.",
+        footer = {
+            "",
+            "A backup has every key that was acknowledged before it began. If it is",
+            "interrupted, the same command continues it. 'stator restore' reads it.",
+            "",
+            "S3 takes the credentials of the AWS tools: AWS_ACCESS_KEY_ID and",
+            "AWS_SECRET_ACCESS_KEY, AWS_PROFILE, or workload identity. AWS_ENDPOINT_URL names",
+            "another server than Amazon's. docs/BACKUP.md has the details.",
+            "",
+            "Examples:",
+            "  stator backup --to s3://backups/cart --keep 7",
+            "  stator backup --to /mnt/backups --name before-upgrade",
+            "  stator backup --to s3://backups/cart --list"
+        })
+final class BackupCommand extends Subcommand {
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "PLACE",
+            description = "s3://BUCKET/PATH or a directory. Each backup is a folder in it.")
+    private String place = "";
+
+    @Option(names = "--list", description = "List the backups of that place. It needs no store.")
+    private boolean lists;
+
+    @Option(names = "--json", description = "With --list, print JSON Lines.")
+    private boolean json;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The name of the backup (default: the store's name and the time).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "N",
+            description =
+                    "Afterwards, delete this store's backups except the newest N complete ones (default: delete none).")
+    private @Nullable Integer keep;
+
+    @Option(
+            names = "--share",
+            paramLabel = "I/N",
+            description =
+                    "Be one of N processes with the same --name; I counts from 0. The last one completes the backup.")
+    private @Nullable String share;
+
+    @Option(
+            names = "--owner",
+            paramLabel = "TEXT",
+            description = "Continue and delete only backups with this owner. It tells copies of one store apart.")
+    private @Nullable String owner;
+
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Override
+    public Integer call() throws Exception {
+        Backup.Order order = order();
+        JobMessages messages = new JobMessages(terminal());
+        try (Destination destination = destination(place)) {
+            if (lists) {
+                BackupList.print(Backup.list(destination), destination.shown(""), json, terminal());
+                return 0;
+            }
+            try (StatorClient client = StoreOption.open(store.config())) {
+                new Backup(Source.of(client), destination, order, Backup.Limits.USUAL, messages).run();
+            }
+            return 0;
+        } catch (IOException e) {
+            throw messages.failure(e);
+        }
+    }
+
+    private Backup.Order order() throws Misuse {
+        if (lists && (name != null || keep != null || share != null || owner != null)) {
+            throw new Misuse("--list writes no backup, so it takes no --name, --keep, --share or --owner");
+        } else if (json && !lists) {
+            throw new Misuse("--json needs --list");
+        } else if (keep != null && keep < 1) {
+            throw new Misuse("--keep must be at least 1, not " + keep);
+        } else if (share != null && name == null) {
+            throw new Misuse("--share needs --name, so that all processes write the same backup");
+        }
+        try {
+            return new Backup.Order(
+                    Optional.ofNullable(name).map(Header::requireName),
+                    Optional.ofNullable(owner),
+                    keep == null ? OptionalInt.empty() : OptionalInt.of(keep),
+                    Optional.ofNullable(share).map(Share::parse));
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
+        }
+    }
+
+    static Destination destination(String place) throws IOException, Misuse {
+        try {
+            return Destination.of(place);
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.stator.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.stator.cli.backup.Counts;
+import dev.stator.cli.backup.Header;
+import dev.stator.cli.backup.Summary;
+import dev.stator.cli.data.Shown;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints the backups of a place, as a table or as JSON Lines. */
+final class BackupList {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private BackupList() {}
+
+    static void print(List<Summary> backups, String place, boolean asJson, Terminal terminal) {
+        if (backups.isEmpty()) {
+            terminal.warn("there is no backup in " + place);
+        } else if (asJson) {
+            backups.forEach(
+                    backup -> terminal.out().println(Shown.json(json(backup).toString())));
+        } else {
+            Table table = new Table("NAME", "STORE", "BEGAN", "KEYS", "SIZE", "STATE");
+            for (Summary backup : backups) {
+                table.row(
+                        Shown.all(backup.name()),
+                        Shown.all(backup.header().map(Header::store).orElse("-")),
+                        backup.header()
+                                .map(header -> Counts.time(header.began()))
+                                .orElse("-"),
+                        backup.contents()
+                                .map(all -> String.format(Locale.ROOT, "%,d", all.keys()))
+                                .orElse("-"),
+                        backup.contents().map(all -> Counts.bytes(all.bytes())).orElse("-"),
+                        state(backup)
+                                + backup.damage().map(fault -> ": " + fault).orElse(""));
+            }
+            table.print(terminal.out());
+        }
+    }
+
+    private static ObjectNode json(Summary backup) {
+        ObjectNode line = JSON.createObjectNode().put("name", backup.name()).put("state", state(backup));
+        backup.header().ifPresent(header -> line.put("store", header.store())
+                .put("owner", header.owner())
+                .put("began", header.began().toString()));
+        backup.contents().ifPresent(all -> line.put("ended", all.ended().toString())
+                .put("keys", all.keys())
+                .put("bytes", all.bytes())
+                .put("parts", all.parts()));
+        backup.damage().ifPresent(fault -> line.put("damage", fault));
+        return line;
+    }
+
+    private static String state(Summary backup) {
+        return backup.state().name().toLowerCase(Locale.ROOT);
+    }
+}

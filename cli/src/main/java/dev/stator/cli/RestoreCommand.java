@@ -1,0 +1,158 @@
+package dev.stator.cli;
+
+import dev.stator.cli.backup.Choice;
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Header;
+import dev.stator.cli.backup.Restore;
+import dev.stator.cli.backup.Share;
+import dev.stator.cli.backup.Source;
+import dev.stator.cli.data.BatchReport;
+import dev.stator.cli.data.Import;
+import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.Times;
+import dev.stator.cli.local.Failure;
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stator restore}. */
+@Command(
+        name = "restore",
+        description = "Writes the keys of a backup to a running store, or verifies the backup.",
+        footer = {
+            "",
+            "The store may have any N, R, W and partitions. A restore deletes no key, and",
+            "brings deleted keys back. A value in the store that is newer than the one in the",
+            "backup stays. So a restore that was interrupted is simply started again.",
+            "Linked stores get the restored keys too. docs/BACKUP.md has the details.",
+            "",
+            "Examples:",
+            "  stator restore --from s3://backups/cart",
+            "  stator restore --from s3://backups/cart --prefix user/17/ --replace",
+            "  stator restore --from /mnt/backups --name before-upgrade --verify"
+        })
+final class RestoreCommand extends Subcommand {
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "PLACE",
+            description = "s3://BUCKET/PATH or a directory, as 'stator backup --to' had it.")
+    private String place = "";
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The name of the backup (default: the newest complete one).")
+    private @Nullable String name;
+
+    @Option(
+            names = "--before",
+            paramLabel = "TIME",
+            description = "Take the newest backup that ended before this time, as 2026-01-31T14:00Z.")
+    private @Nullable String before;
+
+    @Option(names = "--prefix", paramLabel = "P", description = "Only keys that begin with this.")
+    private String prefix = "";
+
+    @Option(names = "--replace", description = "Replace newer values, too.")
+    private boolean replaces;
+
+    @Option(names = "--verify", description = "Read and check all parts, and write nothing. It needs no store.")
+    private boolean verifies;
+
+    @Option(
+            names = "--skip-damaged",
+            description = "Restore the other parts of a damaged backup. The exit code is still 1.")
+    private boolean skipsDamaged;
+
+    @Option(
+            names = "--share",
+            paramLabel = "I/N",
+            description = "Be one of N processes with the same --name or --before; I counts from 0.")
+    private @Nullable String share;
+
+    @Mixin
+    private StoreOption store = new StoreOption();
+
+    @Override
+    public Integer call() throws Exception {
+        Optional<Instant> limit = before();
+        Restore.Order order = order();
+        JobMessages messages = new JobMessages(terminal());
+        try (Destination destination = BackupCommand.destination(place)) {
+            if (verifies) {
+                Choice choice = new Choice(Optional.ofNullable(name), limit, Optional.empty());
+                verify(Restore.of(destination, choice, order, messages), messages);
+                return 0;
+            }
+            try (StatorClient client = StoreOption.open(store.config())) {
+                Choice choice = new Choice(Optional.ofNullable(name), limit, Optional.of(Source.nameOf(client)));
+                write(Restore.of(destination, choice, order, messages), client, messages);
+            }
+            return 0;
+        } catch (IOException e) {
+            throw messages.failure(e);
+        }
+    }
+
+    private Optional<Instant> before() throws Misuse {
+        if (before == null) {
+            return Optional.empty();
+        } else if (name != null) {
+            throw new Misuse("give --name or --before, not both");
+        }
+        String text = before;
+        return Optional.of(Times.parse(text)
+                .orElseThrow(() -> new Misuse(
+                        "--before must be a time with its zone, as 2026-01-31T14:00Z, not " + Shown.quoted(text))));
+    }
+
+    private Restore.Order order() throws Misuse {
+        if (verifies && replaces) {
+            throw new Misuse("--verify writes nothing, so it takes no --replace");
+        } else if (share != null && name == null && before == null) {
+            throw new Misuse("--share needs --name or --before, so that all processes read the same backup");
+        } else if (!prefix.isEmpty()) {
+            Keys.of(prefix);
+        }
+        try {
+            Optional.ofNullable(name).ifPresent(Header::requireName);
+            return new Restore.Order(prefix, share == null ? Share.ALL : Share.parse(share), skipsDamaged || verifies);
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
+        }
+    }
+
+    private void verify(Restore restore, JobMessages messages) throws IOException, InterruptedException {
+        messages.say("verifying " + restore.description());
+        restore.verify();
+        restore.requireWhole();
+        messages.say(Keys.counted(restore.keysWanted()) + (prefix.isEmpty() ? "" : " with that prefix")
+                + " read; all checksums and counts are right");
+    }
+
+    private void write(Restore restore, StatorClient client, JobMessages messages)
+            throws IOException, InterruptedException, ExecutionException, Failure {
+        messages.say("restoring " + restore.description());
+        client.ringKnown().get();
+        Import work = new Import(client, replaces, line -> {});
+        BatchReport report;
+        try {
+            restore.writeTo(work);
+        } finally {
+            report = work.end();
+            ImportSummary.print(report, terminal());
+        }
+        ImportSummary.requireRestored(report, terminal());
+        restore.requireWhole();
+        if (restore.keysWanted() == 0 && !prefix.isEmpty() && share == null) {
+            messages.warn("no key of the backup begins with " + Shown.quoted(prefix));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.stator.cli.backup;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The files at the place where backups are kept. Names are relative to that place, with {@code /} between folders. A
+ * file appears whole or not at all, and every later call sees it. Any thread; all methods block, and the message of
+ * each exception names the place and the cause.
+ */
+public interface Destination extends Closeable {
+    /** @throws IllegalArgumentException if the text names neither a bucket nor a directory */
+    static Destination of(String text) throws IOException {
+        if (text.isBlank()) {
+            throw new IllegalArgumentException("the name of the bucket or directory is empty");
+        }
+        return text.strip().matches("(?is)s3a?:.*|[a-z][a-z0-9+.-]*://.*")
+                ? new S3Destination(S3Address.parse(text.strip()))
+                : new DirectoryDestination(Path.of(text));
+    }
+
+    /** The length of a file, and when it was written. */
+    record FileInfo(long bytes, Instant modified) {}
+
+    /** A file that is being written. It is dropped unless it is published. */
+    interface Draft extends Closeable {
+        void write(byte[] bytes, int offset, int length) throws IOException;
+
+        /** Gives the file its name, in place of any other, and returns when it is durable. */
+        void publish() throws IOException;
+    }
+
+    /** Returns the names of the folders at the top. */
+    List<String> folders() throws IOException;
+
+    /** Returns the files in a folder, by their names in it. The name of the top folder is empty. */
+    Map<String, FileInfo> files(String folder) throws IOException;
+
+    /** Opens a file for reading; empty if there is none. */
+    Optional<FileChannel> open(String name) throws IOException;
+
+    Draft create(String name) throws IOException;
+
+    /** Deletes a file, if it exists. */
+    void delete(String name) throws IOException;
+
+    /** Returns the name of a file as the user would write it; that of the place for an empty name. */
+    String shown(String name);
+}

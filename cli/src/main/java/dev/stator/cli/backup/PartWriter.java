@@ -1,0 +1,74 @@
+package dev.stator.cli.backup;
+
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import dev.stator.cli.data.KeyPages;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/** Compresses pages of keys into one part. One thread. */
+final class PartWriter implements Closeable {
+    /** Values are in base64, which this level undoes as well as higher ones do. */
+    private static final int LEVEL = 1;
+
+    private final String file;
+    private final Destination.Draft draft;
+    private final MessageDigest sha256 = DigestUtils.getSha256Digest();
+    private final OutputStream packed;
+    private long keys;
+    private long bytes;
+    private boolean isDropped;
+
+    PartWriter(BackupFolder folder, String file) throws IOException {
+        this.file = file;
+        this.draft = folder.create(file);
+        this.packed = new ZstdOutputStreamNoFinalizer(new Counted(), LEVEL).setChecksum(true);
+    }
+
+    void add(KeyPages.Page page) throws IOException {
+        packed.write(page.body(), 0, page.length());
+        keys += page.keys();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Writes the part to the destination, unless it has no keys. */
+    Optional<Part> publish() throws IOException {
+        if (keys == 0) {
+            return Optional.empty();
+        }
+        packed.close();
+        draft.publish();
+        return Optional.of(new Part(file, keys, bytes, HexFormat.of().formatHex(sha256.digest())));
+    }
+
+    @Override
+    public void close() throws IOException {
+        isDropped = true;
+        try (draft) {
+            packed.close();
+        }
+    }
+
+    private final class Counted extends OutputStream {
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] more, int offset, int length) throws IOException {
+            if (!isDropped) {
+                draft.write(more, offset, length);
+                sha256.update(more, offset, length);
+                bytes += length;
+            }
+        }
+    }
+}

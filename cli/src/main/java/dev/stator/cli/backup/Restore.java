@@ -1,0 +1,205 @@
+package dev.stator.cli.backup;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import dev.stator.cli.data.ExportFile;
+import dev.stator.cli.data.Import;
+import dev.stator.cli.data.ProgressLine;
+import dev.stator.cli.data.Shown;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/**
+ * Reads a backup, and writes its keys to a store or only checks them:
+ *
+ * <ol>
+ *   <li>It refuses a backup that has no manifest, or a part that is missing or has another length.
+ *   <li>It fetches several parts at a time, and compares the checksum of each before it reads a key of it.
+ *   <li>The parts take turns at one {@link Import}. So the writes spread over the ring, and the memory is bounded.
+ * </ol>
+ */
+public final class Restore {
+    private static final int PARTS_AT_ONCE = 4;
+    private static final int KEYS_PER_TURN = 128;
+
+    /**
+     * What the user asks for.
+     *
+     * @param prefix of the wanted keys; empty for all
+     * @param skipsDamaged whether the other parts are read if some are damaged
+     */
+    public record Order(String prefix, Share share, boolean skipsDamaged) {}
+
+    private final BackupFolder folder;
+    private final Manifest manifest;
+    private final Order order;
+    private final Messages messages;
+    private final List<Part> parts;
+    private final ProgressLine progress;
+    private final Lock turn = new ReentrantLock(true);
+    private final AtomicLong keysRead = new AtomicLong();
+    private final AtomicLong keysWanted = new AtomicLong();
+    private final Map<Part, String> damaged = new ConcurrentSkipListMap<>(Comparator.comparing(Part::file));
+
+    private Restore(BackupFolder folder, Manifest manifest, Order order, Messages messages) {
+        this.folder = folder;
+        this.manifest = manifest;
+        this.order = order;
+        this.messages = messages;
+        this.parts = order.share().of(manifest.parts());
+        this.progress = new ProgressLine(messages::progress);
+    }
+
+    /** @throws IOException if the destination has no such backup, or the backup cannot be restored */
+    public static Restore of(Destination destination, Choice choice, Order order, Messages messages)
+            throws IOException {
+        Summary backup = find(destination, choice, messages);
+        BackupFolder folder = new BackupFolder(destination, backup.name());
+        if (backup.damage().isPresent()
+                && (!order.skipsDamaged() || backup.contents().isEmpty())) {
+            throw damage(
+                    folder,
+                    backup.damage().get() + "; nothing was restored",
+                    backup.contents().isPresent());
+        }
+        Manifest manifest = folder.manifest()
+                .orElseThrow(
+                        () -> new IOException("the backup " + folder.shown() + " is incomplete: it has no manifest"));
+        return new Restore(folder, manifest, order, messages);
+    }
+
+    private static Summary find(Destination destination, Choice choice, Messages messages) throws IOException {
+        Optional<Summary> named = new BackupFolder(destination, choice.name().orElse("")).summary();
+        if (choice.name().isPresent()) {
+            return named.orElseThrow(() -> new IOException("there is no backup "
+                    + destination.shown(choice.name().get()) + "; 'stator backup --list' shows what is there"));
+        } else if (named.isPresent() && choice.before().isEmpty()) {
+            return named.get();
+        }
+        List<Summary> all = named.isPresent() ? List.of(named.get()) : BackupFolder.all(destination);
+        Summary newest = choice.newest(all, destination.shown(""));
+        Summary last = all.get(all.size() - 1);
+        if (last.state() == Summary.State.INCOMPLETE && choice.before().isEmpty()) {
+            messages.warn("the newer backup " + Shown.all(last.name()) + " is incomplete, and is passed over");
+        }
+        return newest;
+    }
+
+    /** Returns the name of the backup, its store, its time and its size. */
+    public String description() {
+        Header header = manifest.backup();
+        return Shown.all((folder.name().isEmpty() ? header.name() : folder.name()) + " of the store " + header.store())
+                + ", begun at " + Counts.time(header.began()) + ": " + Counts.of(manifest.contents());
+    }
+
+    /** Returns how many of the keys that were read have the prefix. */
+    public long keysWanted() {
+        return keysWanted.get();
+    }
+
+    /** Begins to write the keys. It returns when all are under way, or the import has stopped. */
+    public void writeTo(Import store) throws IOException, InterruptedException {
+        read(store::isStopped, file -> store.add(file, KEYS_PER_TURN));
+    }
+
+    /** Reads all keys. */
+    public void verify() throws IOException, InterruptedException {
+        read(() -> false, file -> file.skip(KEYS_PER_TURN));
+    }
+
+    /** @throws IOException if parts were skipped */
+    public void requireWhole() throws IOException {
+        if (!damaged.isEmpty()) {
+            long keys = Manifest.sum(List.copyOf(damaged.keySet()), Part::keys);
+            throw damage(
+                    folder,
+                    damaged.values().iterator().next() + "; " + Counts.of(keys, "key") + " in "
+                            + Counts.of(damaged.size(), "part") + " could not be read",
+                    false);
+        }
+    }
+
+    /** Takes the next keys of a part, and returns false at its end. */
+    private interface Turn {
+        boolean take(ExportFile file) throws IOException, InterruptedException;
+    }
+
+    private void read(BooleanSupplier isStopped, Turn keys) throws IOException, InterruptedException {
+        long total = Math.max(1, Manifest.sum(parts, Part::keys));
+        Parallel.forEach(parts, PARTS_AT_ONCE, part -> {
+            if (isStopped.getAsBoolean()) {
+                return;
+            }
+            try (FileChannel channel = folder.open(part.file()).orElseThrow(() -> new DamagedFile(part.missing()))) {
+                requireChecksum(channel, part);
+                read(channel, part, isStopped, keys, total);
+            } catch (DamagedFile e) {
+                if (!order.skipsDamaged()) {
+                    throw damage(folder, String.valueOf(e.getMessage()), true);
+                }
+                damaged.put(part, String.valueOf(e.getMessage()));
+                messages.warn(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    private static void requireChecksum(FileChannel channel, Part part) throws IOException {
+        Optional<String> wrongLength = part.wrongLength(channel.size());
+        if (wrongLength.isPresent()) {
+            throw new DamagedFile(wrongLength.get());
+        }
+        String actual;
+        try {
+            actual = DigestUtils.sha256Hex(new BufferedInputStream(new ChannelInput(channel), 1 << 16));
+        } catch (IOException e) {
+            throw new DamagedFile(part.file() + " cannot be read: " + e.getMessage(), e);
+        }
+        if (!actual.equals(part.sha256())) {
+            throw new DamagedFile(part.file() + " does not have the checksum that the manifest names");
+        }
+    }
+
+    private void read(FileChannel channel, Part part, BooleanSupplier isStopped, Turn keys, long total)
+            throws IOException, InterruptedException {
+        long count;
+        try (ExportFile file =
+                new ExportFile(new ZstdInputStreamNoFinalizer(new ChannelInput(channel)), order.prefix())) {
+            for (boolean hasMore = true; hasMore; ) {
+                if (isStopped.getAsBoolean()) {
+                    return;
+                }
+                long before = file.keysRead();
+                turn.lockInterruptibly();
+                try {
+                    hasMore = keys.take(file);
+                } finally {
+                    turn.unlock();
+                }
+                long all = keysRead.addAndGet(file.keysRead() - before);
+                progress.show(all, Optional.of(all / (double) total));
+            }
+            count = file.keysRead();
+            keysWanted.addAndGet(file.keysWanted());
+        } catch (IOException e) {
+            throw new DamagedFile(part.file() + " cannot be read: " + Shown.all(String.valueOf(e.getMessage())), e);
+        }
+        if (count != part.keys()) {
+            throw new DamagedFile(part.file() + " has " + Counts.of(count, "key") + ", and should have " + part.keys());
+        }
+    }
+
+    private static IOException damage(BackupFolder folder, String fault, boolean canSkip) {
+        return new IOException("the backup " + folder.shown() + " is damaged: " + fault
+                + (canSkip ? "; name an older backup, or restore the other parts with --skip-damaged" : ""));
+    }
+}

@@ -1,0 +1,60 @@
+package dev.stator.cli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.data.KeyPages;
+import dev.stator.cli.data.ListingFailed;
+import dev.stator.cli.data.Shown;
+import dev.stator.client.Answer;
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+
+/**
+ * A store that is backed up.
+ *
+ * @param ranges into how many ranges it divides its lists; 1 if it runs a release without segments
+ */
+public record Source(StatorClient client, String name, String clusterId, int ranges) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Asks the store what it is. */
+    public static Source of(StatorClient client) throws IOException {
+        JsonNode store = description(client);
+        boolean hasSegments = answer(client, "/v1/keys?limit=1&segment=0/1").status() != 400;
+        int ranges =
+                Math.min(Backup.RANGES_MAX, store.at("/settings/partitions").asInt(1));
+        return new Source(
+                client, store.path("name").asText(), store.path("clusterId").asText(), hasSegments ? ranges : 1);
+    }
+
+    /** Asks a store for its name. */
+    public static String nameOf(StatorClient client) throws IOException {
+        return description(client).path("name").asText();
+    }
+
+    private static JsonNode description(StatorClient client) throws IOException {
+        Answer answer = answer(client, "/v1/store");
+        if (answer.status() != 200) {
+            throw new IOException("the store refuses to describe itself: " + Shown.all(answer.reason()));
+        }
+        return JSON.readTree(answer.body());
+    }
+
+    private static Answer answer(StatorClient client, String path) throws IOException {
+        try {
+            return KeyPages.answer(client, path, client.fetch(path));
+        } catch (ListingFailed e) {
+            throw new IOException("the store does not answer: " + e.reason(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    /** @param after the cursor of a checkpoint; empty at the start of the range */
+    KeyPages pages(int range, int count, String after) {
+        String scope = count == 1 && ranges == 1 ? "" : "&segment=" + range + "/" + count + "&allReplicas=true";
+        return new KeyPages(client, "/v1/keys?values=true" + scope, after);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.stator.e2e.large;
+
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Compares {@code stator backup} with {@code export}, and {@code restore} with {@code import}, and the users' p99
+ * during a backup with that without. Backups go to a directory, and the export is compressed as they are.
+ */
+final class BackupJob {
+    private static final int ROUNDS = 3;
+    private static final int WARM_UP_PHASES = 3;
+
+    private final Run run;
+    private final Workspace workspace;
+    private final Store store;
+    private final String export;
+    private final String backups;
+
+    private BackupJob(Run run, Workspace workspace) throws IOException, InterruptedException {
+        this.run = run;
+        this.workspace = workspace;
+        this.store = workspace.loaded();
+        this.export = store.directory().resolveSibling("keys.jsonl.zst").toString();
+        this.backups = store.directory().resolveSibling("backups").toString();
+    }
+
+    static void run(Run run) throws IOException, InterruptedException {
+        try (Workspace workspace = Workspace.open(run, "backup")) {
+            BackupJob job = new BackupJob(run, workspace);
+            job.compareWithExport();
+            job.compareLatencies();
+            job.compareWithImport();
+        }
+    }
+
+    private void compareWithExport() throws IOException, InterruptedException {
+        store.command("export", "-f", export).await(); // the nodes compile, and fill their caches
+        for (int round = 0; round < ROUNDS; round++) {
+            double exported = measure("export", store, 0, "export", "-f", export);
+            measure("backup", store, exported, "backup", "--to", backups, "--keep", "1");
+        }
+    }
+
+    private void compareLatencies() throws IOException, InterruptedException {
+        try (StatorClient client = store.client()) {
+            long perSecond;
+            try (Users users = Users.atFullSpeed(client, run.data())) {
+                Thread.sleep(WARM_UP_PHASES * run.phase().toMillis());
+                var unused = users.takeWindow();
+                Thread.sleep(run.phase().toMillis());
+                perSecond =
+                        Math.max(1, users.takeWindow().requests() / run.phase().toSeconds() / 3);
+            }
+            for (int round = 0; round < ROUNDS; round++) {
+                compareLatencies(client, perSecond);
+            }
+        }
+    }
+
+    /** The second period is a whole backup, with the start of its JVM. */
+    private void compareLatencies(StatorClient client, long perSecond) throws IOException, InterruptedException {
+        store.settle();
+        try (Users users = Users.atRate(client, run.data(), perSecond)) {
+            Thread.sleep(run.phase().toMillis() / 4);
+            var unused = users.takeWindow();
+            Thread.sleep(run.phase().toMillis());
+            Users.Window without = users.takeWindow();
+            Meter meter = new Meter(store);
+            store.command("backup", "--to", backups, "--keep", "1").await();
+            Users.Window during = users.takeWindow();
+            Map<String, Object> details = new LinkedHashMap<>();
+            details.put("perSecond", perSecond);
+            details.put("failed", during.failed());
+            details.put("p99MillisWithout", Report.rounded(without.p99Millis()));
+            details.put("p99Millis", Report.rounded(during.p99Millis()));
+            details.put("ratio", Report.rounded(during.p99Millis() / without.p99Millis()));
+            run.report().row("backup-users", meter.cost(), details);
+        }
+    }
+
+    private void compareWithImport() throws IOException, InterruptedException {
+        store.down();
+        double imported = intoNewStore("import", 0, "import", export);
+        intoNewStore("restore", imported, "restore", "--from", backups);
+    }
+
+    private double intoNewStore(String row, double otherSeconds, String... command)
+            throws IOException, InterruptedException {
+        Store empty = workspace.empty(row);
+        empty.up();
+        double seconds = measure(row, empty, otherSeconds, command);
+        empty.down();
+        return seconds;
+    }
+
+    /**
+     * Returns how many seconds the command took.
+     *
+     * @param otherSeconds the time with which it is compared; 0 for none
+     */
+    private double measure(String row, Store target, double otherSeconds, String... command)
+            throws IOException, InterruptedException {
+        target.settle();
+        Meter meter = new Meter(target);
+        target.command(command).await();
+        Cost cost = meter.cost();
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("perSecond", Math.round(run.data().keys() / cost.seconds()));
+        if (otherSeconds > 0) {
+            details.put("ratio", Report.rounded(cost.seconds() / otherSeconds));
+        }
+        run.report().row(row, cost, details);
+        return cost.seconds();
+    }
+}
