@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
@@ -330,6 +331,10 @@ public final class FakeCluster implements AutoCloseable {
     public void close() {
         client.close();
         operatorsClient.close();
-        server.destroy();
+        try {
+            server.destroy();
+        } catch (RejectedExecutionException e) {
+            // The server has ended before it could wait for its own end.
+        }
     }
 }
