@@ -69,6 +69,49 @@ spec:
           spec:
             description: The store as you want it.
             properties:
+              backup:
+                description: Has the store backed up to an object store on a schedule. Changes restart no pod.
+                properties:
+                  destination:
+                    description: "Where the backups go: s3://bucket or s3://bucket/path. Give each store its own."
+                    maxLength: 512
+                    type: string
+                  keep:
+                    description: "How many backups of this resource stay. Older ones are deleted after each backup. Default: all stay."
+                    maximum: 100000
+                    minimum: 1
+                    type: integer
+                  schedule:
+                    description: "When a backup begins, as in a CronJob, such as \"0 3 * * *\" or @hourly."
+                    maxLength: 256
+                    type: string
+                  secretName:
+                    description: "Secret of this namespace with the variables for the object store, such as AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                  serviceAccountName:
+                    description: "Service account of the pods, for workload identity. They get no token for the API server. Default: the namespace's default account."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                  timeZone:
+                    default: UTC
+                    description: "Time zone of the schedule, such as Europe/Berlin."
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                required:
+                - destination
+                - schedule
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .schedule
+                  message: "spec.backup.schedule must have five fields (minute, hour, day, month, weekday) such as '0 3 * * *', or be @hourly, @daily, @weekly, @monthly or @yearly"
+                  rule: "self.schedule.matches('^(@(yearly|annually|monthly|weekly|daily|midnight|hourly)|[-0-9*?,/]+( +[-0-9*?,/]+){2}( +[-0-9A-Za-z*?,/]+){2})$')"
+                - fieldPath: .destination
+                  message: "spec.backup.destination must be s3://bucket or s3://bucket/path, with a bucket of 3 to 63 characters (a-z, 0-9, -, .) and a path of letters, digits and -_.=/"
+                  rule: "self.destination.matches('^s3://[a-z0-9][-a-z0-9.]{1,61}[a-z0-9](/[-A-Za-z0-9_.=]+)*/?$')"
               conflictResolution:
                 default: Siblings
                 description: "What becomes of concurrent writes to one key. Siblings: all are kept, and readers merge them. LastWriteWins: the one with the latest time stamp is kept, the others are lost. Fixed when the store is created."
@@ -1181,6 +1224,35 @@ spec:
                   message: spec.replication.quorum is immutable
                   reason: FieldValueForbidden
                   rule: self.quorum == oldSelf.quorum
+              restoreFrom:
+                description: "Fills a new store from a backup, once. Ready waits for it. It cannot be added later."
+                properties:
+                  backup:
+                    description: "Name of the backup. Default: the newest one that is complete."
+                    maxLength: 128
+                    pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
+                    type: string
+                  secretName:
+                    description: "Secret of this namespace with the variables for the object store, such as AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                  serviceAccountName:
+                    description: "Service account of the pods, for workload identity. They get no token for the API server. Default: the namespace's default account."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                    type: string
+                  source:
+                    description: "Where the backups are: s3://bucket or s3://bucket/path."
+                    maxLength: 512
+                    type: string
+                required:
+                - source
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .source
+                  message: "spec.restoreFrom.source must be s3://bucket or s3://bucket/path, with a bucket of 3 to 63 characters (a-z, 0-9, -, .) and a path of letters, digits and -_.=/"
+                  rule: "self.source.matches('^s3://[a-z0-9][-a-z0-9.]{1,61}[a-z0-9](/[-A-Za-z0-9_.=]+)*/?$')"
               service:
                 default:
                   type: ClusterIP
@@ -1321,14 +1393,60 @@ spec:
               message: spec.durability is immutable
               reason: FieldValueForbidden
               rule: self.durability == oldSelf.durability
+            - fieldPath: .restoreFrom
+              message: "spec.restoreFrom fills only a new store, and cannot be added to one that exists"
+              reason: FieldValueForbidden
+              rule: '!has(self.restoreFrom) || has(oldSelf.restoreFrom)'
+            - fieldPath: .links
+              message: "spec.links cannot be set together with spec.restoreFrom, since restored keys would return in all linked stores: remove restoreFrom after the restore"
+              rule: '!has(self.restoreFrom) || !has(self.links)'
           status:
             description: The store as the operator saw it last.
             properties:
+              backup:
+                description: The results of spec.backup.
+                properties:
+                  dueBy:
+                    description: "When the next backup is overdue, unless it has succeeded by then."
+                    type: string
+                  expectedSince:
+                    description: Since when backups are expected. Absent while the store is new or stopped.
+                    type: string
+                  lastFailure:
+                    description: The newest attempt that failed. Its Job may have succeeded with a later attempt.
+                    properties:
+                      job:
+                        description: Name of its Job.
+                        type: string
+                      message:
+                        description: The cause.
+                        type: string
+                      time:
+                        description: When the attempt failed.
+                        type: string
+                    type: object
+                  lastSuccess:
+                    description: The newest complete backup.
+                    properties:
+                      destination:
+                        description: "Where it is, for spec.restoreFrom.source."
+                        type: string
+                      name:
+                        description: "Its name, for spec.restoreFrom.backup."
+                        type: string
+                      startedAt:
+                        description: When it began. It has all writes that were acknowledged before.
+                        type: string
+                      time:
+                        description: When the backup was complete.
+                        type: string
+                    type: object
+                type: object
               clusterId:
                 description: UID of the resource that first made the data. Volumes that were kept bear it as the label stator.dev/cluster-id.
                 type: string
               conditions:
-                description: "What is true of the store now: Ready, Progressing, Degraded, QuorumAvailable, RingStable, FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap, PartitionsSufficient, TLSServing, Paused, and with links LinksInStep."
+                description: "What is true of the store now: Ready, Progressing, Degraded, QuorumAvailable, RingStable, FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap, PartitionsSufficient, TLSServing, Paused, with links LinksInStep, and with backups BackedUp."
                 items:
                   properties:
                     lastTransitionTime:
@@ -1475,6 +1593,32 @@ spec:
               restarted:
                 description: Value of the annotation stator.dev/restart whose restart has ended last.
                 type: string
+              restore:
+                description: How far spec.restoreFrom is.
+                properties:
+                  completedAt:
+                    description: When the restore succeeded.
+                    type: string
+                  lastFailure:
+                    description: The newest attempt that failed. Absent once the restore has succeeded.
+                    properties:
+                      job:
+                        description: Name of its Job.
+                        type: string
+                      message:
+                        description: The cause.
+                        type: string
+                      time:
+                        description: When the attempt failed.
+                        type: string
+                    type: object
+                  message:
+                    description: "What is restored, or why not."
+                    type: string
+                  state:
+                    description: "Waiting, Running, Failed, Succeeded, or Skipped for a store that was not new."
+                    type: string
+                type: object
               ring:
                 description: "Who owns which partitions, in short."
                 properties:

@@ -12,6 +12,7 @@
   <description>The resource types of stator.dev/v1alpha1, and the operator that makes stores of them.</description>
   <properties>
     <cel.version>0.14.0</cel.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <maven.test.skip>false</maven.test.skip>
     <josdk.version>5.2.3</josdk.version>
   </properties>
@@ -30,6 +31,7 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

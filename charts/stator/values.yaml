@@ -1,8 +1,8 @@
 image:
-  # Where stator-operator and stator-node are pulled from, such as registry.example.com/team. Empty: by their bare names, as they are
-  # when the image files were loaded into the cluster's nodes.
+  # Where stator-operator, stator-node and stator-cli are pulled from, such as registry.example.com/team. Empty: by
+  # their bare names, as they are when the image files were loaded into the cluster's nodes.
   registry: ""
-  # Version of both images; empty: the chart's.
+  # Version of all images; empty: the chart's.
   tag: ""
   pullPolicy: IfNotPresent
   # Secrets for the operator's own image, [{name: ...}]. Nodes use those of the default service account of their store's namespace.

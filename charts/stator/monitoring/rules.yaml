@@ -61,3 +61,11 @@ groups:
     annotations:
       summary: Writes of store {{ $labels.namespace }}/{{ $labels.store }} have waited {{ $value | humanizeDuration }} for {{ or $labels.link "a linked store" }}.
       runbook: docs/OPERATIONS.md#a-link-that-is-behind
+  - alert: StatorBackupOverdue
+    # The operator computes the time from the store's schedule, also before the first backup.
+    expr: time() - max by (namespace, store) (stator_backup_due_seconds) > 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: A backup of store {{ $labels.namespace }}/{{ $labels.store }} is overdue by {{ $value | humanizeDuration }}.
+      runbook: docs/OPERATIONS.md#a-backup-that-is-overdue

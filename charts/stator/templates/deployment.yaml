@@ -36,6 +36,8 @@ spec:
         env:
         - name: STATOR_NODE_IMAGE
           value: {{ include "stator.image" (dict "root" $ "name" "stator-node") }}
+        - name: STATOR_CLI_IMAGE
+          value: {{ include "stator.image" (dict "root" $ "name" "stator-cli") }}
         - name: STATOR_OPERATOR_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: STATOR_OPERATOR_NAME

@@ -25,6 +25,13 @@
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, create, update, delete]
+# Backups and restores. The operator ends a Job whose pods do not start.
+- apiGroups: [batch]
+  resources: [cronjobs]
+  verbs: [get, create, update, delete]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get, list, create, patch, delete]
 # Server certificates, for stores that want them from cert-manager.
 - apiGroups: [cert-manager.io]
   resources: [certificates]

@@ -181,3 +181,24 @@ tests:
       exp_annotations:
         summary: Writes of store shop/orders have waited 15m 0s for us.
         runbook: docs/OPERATIONS.md#a-link-that-is-behind
+- name: a backup that is overdue
+  interval: 1m
+  input_series:
+  - series: stator_backup_due_seconds{namespace="shop", store="cart"} # a backup succeeds in time
+    values: 3600x50 7200x50
+  - series: stator_backup_due_seconds{namespace="shop", store="orders"} # no backup has ever succeeded
+    values: 3600x100
+  - series: stator_backup_last_success_seconds{namespace="shop", store="orders"}
+    values: 0x100
+  - series: stator_backup_last_success_seconds{namespace="shop", store="stopped"}
+    values: 0x100
+  alert_rule_test:
+  - alertname: StatorBackupOverdue
+    eval_time: 64m
+  - alertname: StatorBackupOverdue
+    eval_time: 70m
+    exp_alerts:
+    - exp_labels: {namespace: shop, store: orders, severity: warning}
+      exp_annotations:
+        summary: A backup of store shop/orders is overdue by 10m 0s.
+        runbook: docs/OPERATIONS.md#a-backup-that-is-overdue

@@ -11,8 +11,16 @@ import java.util.List;
 
 /** Reads a KeyValueStore manifest. Refuses what the API server refuses. */
 final class ManifestOption {
-    private static final List<String> IGNORED =
-            List.of("service", "tls", "networkPolicy", "deletionPolicy", "paused", "image", "rebalance.mode");
+    private static final List<String> IGNORED = List.of(
+            "service",
+            "tls",
+            "networkPolicy",
+            "backup",
+            "restoreFrom",
+            "deletionPolicy",
+            "paused",
+            "image",
+            "rebalance.mode");
     private static final List<String> IGNORED_IN_POOLS = List.of("resources", "storage", "template");
 
     private ManifestOption() {}

@@ -15,6 +15,8 @@ import java.util.TreeSet;
  * <caption>The variables</caption>
  * <tr><th>variable</th><th>meaning</th><th>default</th></tr>
  * <tr><td>STATOR_NODE_IMAGE</td><td>container image of the nodes of stores that name no image</td><td>-</td></tr>
+ * <tr><td>STATOR_CLI_IMAGE</td><td>container image of the pods that back up and restore stores</td>
+ *     <td>stator-cli, with the registry and the tag of the nodes' image</td></tr>
  * <tr><td>STATOR_WATCH_NAMESPACES</td><td>namespaces whose stores the operator manages, separated by commas</td>
  *     <td>all</td></tr>
  * <tr><td>STATOR_OPERATOR_NAMESPACE</td><td>the operator's own namespace, which has its Lease (from the downward API)
@@ -29,6 +31,7 @@ import java.util.TreeSet;
  */
 public record OperatorConfig(
         String nodeImage,
+        String cliImage,
         Set<String> namespaces,
         String ownNamespace,
         Optional<String> ownName,
@@ -37,6 +40,7 @@ public record OperatorConfig(
     private static final String PREFIX = "STATOR_";
     private static final Set<String> KNOWN = Set.of(
             "STATOR_NODE_IMAGE",
+            "STATOR_CLI_IMAGE",
             "STATOR_WATCH_NAMESPACES",
             "STATOR_OPERATOR_NAMESPACE",
             "STATOR_OPERATOR_NAME",
@@ -56,6 +60,7 @@ public record OperatorConfig(
         if (image.isEmpty()) {
             problems.add("STATOR_NODE_IMAGE is missing");
         }
+        String cliImage = environment.getOrDefault("STATOR_CLI_IMAGE", "").strip();
         String name = environment.getOrDefault("STATOR_OPERATOR_NAME", "").strip();
         String namespace =
                 environment.getOrDefault("STATOR_OPERATOR_NAMESPACE", "").strip();
@@ -79,7 +84,18 @@ public record OperatorConfig(
             throw new InvalidException(problems);
         }
         return new OperatorConfig(
-                image, namespaces, namespace, name.isEmpty() ? Optional.empty() : Optional.of(name), storesMax, port);
+                image,
+                cliImage.isEmpty() ? cliImageBeside(image) : cliImage,
+                namespaces,
+                namespace,
+                name.isEmpty() ? Optional.empty() : Optional.of(name),
+                storesMax,
+                port);
+    }
+
+    /** A Deployment of an older release names only the nodes' image. Its digest would not fit another image. */
+    private static String cliImageBeside(String nodeImage) {
+        return nodeImage.replaceFirst("@.*", "").replaceFirst("[^/:]+(:[^/:]+)?$", "stator-cli$1");
     }
 
     private static int number(

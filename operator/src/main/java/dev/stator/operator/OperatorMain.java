@@ -41,6 +41,8 @@ import org.slf4j.LoggerFactory;
  * ""                     events                    get list create update
  * apps                   statefulsets              get list watch create update delete
  * policy                 poddisruptionbudgets      get list watch create update delete
+ * batch                  cronjobs                  get create update delete
+ * batch                  jobs                      get list create patch delete
  * networking.k8s.io      networkpolicies           get create update delete
  * cert-manager.io        certificates              get create update delete
  * ""                     nodes                     get           (cluster-wide)
@@ -92,7 +94,7 @@ public final class OperatorMain {
         HealthServer health =
                 new HealthServer(config.port(), sight::isHealthy, sight::isReady, CollectorRegistry.defaultRegistry);
         StoreReconciler stores = register(operator, config, client, nodes);
-        CollectorRegistry.defaultRegistry.register(new StoreMetrics(stores::unavailable));
+        CollectorRegistry.defaultRegistry.register(new StoreMetrics(stores::unavailable, stores::backups));
         log.info("operator starts port={} namespaces={}", health.port(), config.namespaces());
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -135,8 +137,8 @@ public final class OperatorMain {
         String domain = ClusterDomain.read().orElse(Platform.DEFAULT.domain());
         UpgradeTurns turns = new UpgradeTurns(client, config.namespaces(), config.maxStoresUpgradedAtOnce());
         Installation installation = new Installation(client, config.ownName().map(name -> config.ownNamespace()));
-        StoreReconciler stores =
-                new StoreReconciler(client, nodes, config.nodeImage(), domain, turns, installation, Clock.systemUTC());
+        StoreReconciler stores = new StoreReconciler(
+                client, nodes, config.nodeImage(), config.cliImage(), domain, turns, installation, Clock.systemUTC());
         operator.register(stores, controller -> {
             controller
                     .withRetry(new GenericRetry()

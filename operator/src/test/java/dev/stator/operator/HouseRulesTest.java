@@ -84,6 +84,7 @@ class HouseRulesTest extends HouseRules {
     void librariesAreUsedOnlyInTheirPackages() {
         onlyIn(Set.of("reconcile", ""), "io.javaoperatorsdk..").check(house());
         onlyIn(Set.of("certificate"), "org.bouncycastle..").check(house());
+        onlyIn(Set.of("plan"), "com.cronutils..").check(house());
         onlyIn(Set.of(""), "io.prometheus..").check(house());
         noClasses()
                 .that(areIn(Set.of("api", "certificate", "plan", "desired", "admin")))

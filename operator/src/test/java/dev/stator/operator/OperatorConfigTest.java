@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OperatorConfigTest {
     @Test
@@ -31,6 +33,23 @@ class OperatorConfigTest {
 
         assertThat(config.namespaces()).isEmpty();
         assertThat(config.ownName()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stator-node:1, stator-cli:1",
+        "registry:5000/team/stator-node:1.2, registry:5000/team/stator-cli:1.2",
+        "registry:5000/nodes, registry:5000/stator-cli",
+        "team/stator-node:1@sha256:abc, team/stator-cli:1",
+    })
+    void imageOfTheCommandIsBesideThatOfTheNodesUnlessItIsNamed(String nodes, String command)
+            throws OperatorConfig.InvalidException {
+        assertThat(OperatorConfig.ofEnvironment(Map.of("STATOR_NODE_IMAGE", nodes))
+                        .cliImage())
+                .isEqualTo(command);
+        assertThat(OperatorConfig.ofEnvironment(Map.of("STATOR_NODE_IMAGE", nodes, "STATOR_CLI_IMAGE", "mine:2"))
+                        .cliImage())
+                .isEqualTo("mine:2");
     }
 
     @Test

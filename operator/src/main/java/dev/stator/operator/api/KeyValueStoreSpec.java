@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
         message = Rules.DURABILITY_FIXED_MESSAGE,
         fieldPath = ".durability",
         reason = Rules.FORBIDDEN)
+@ValidationRule(
+        value = Rules.RESTORE_NEW,
+        message = Rules.RESTORE_NEW_MESSAGE,
+        fieldPath = ".restoreFrom",
+        reason = Rules.FORBIDDEN)
+@ValidationRule(value = Rules.RESTORE_UNLINKED, message = Rules.RESTORE_UNLINKED_MESSAGE, fieldPath = ".links")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record KeyValueStoreSpec(
         @JsonPropertyDescription(
@@ -96,6 +102,14 @@ public record KeyValueStoreSpec(
                 "Other stores that get all writes of this one, and send it theirs. Changes restart no pod.")
         @Nullable
         Links links,
+
+        @JsonPropertyDescription("Has the store backed up to an object store on a schedule. Changes restart no pod.")
+        @Nullable
+        Backup backup,
+
+        @JsonPropertyDescription("Fills a new store from a backup, once. Ready waits for it. It cannot be added later.")
+        @Nullable
+        RestoreSource restoreFrom,
 
         @JsonPropertyDescription(
                 "What becomes of the volumes when this resource is deleted. Retain: they are kept, and a store of the "

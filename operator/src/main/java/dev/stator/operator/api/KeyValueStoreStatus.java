@@ -3,8 +3,9 @@ package dev.stator.operator.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the operator saw last. It is for users and their tools; the operator decides nothing from it. */
@@ -54,10 +55,17 @@ public record KeyValueStoreStatus(
         @JsonPropertyDescription("What this store still has to send to each linked store.")
         List<Link> links,
 
+        @JsonPropertyDescription("The results of spec.backup.") @Nullable
+        BackupStatus backup,
+
+        @JsonPropertyDescription("How far spec.restoreFrom is.") @Nullable
+        RestoreStatus restore,
+
         @JsonPropertyDescription(
                 "What is true of the store now: Ready, Progressing, Degraded, QuorumAvailable, RingStable,"
                         + " FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap,"
-                        + " PartitionsSufficient, TLSServing, Paused, and with links LinksInStep.")
+                        + " PartitionsSufficient, TLSServing, Paused, with links LinksInStep, and with backups"
+                        + " BackedUp.")
         List<Condition> conditions) {
 
     public KeyValueStoreStatus {
@@ -69,8 +77,27 @@ public record KeyValueStoreStatus(
 
     /** Returns this status with links and their condition. */
     public KeyValueStoreStatus with(List<Link> linked, Condition inStep) {
-        List<Condition> all =
-                Stream.concat(conditions.stream(), Stream.of(inStep)).toList();
+        return with(linked, backup, restore, conditions).with(inStep);
+    }
+
+    public KeyValueStoreStatus with(BackupStatus backups) {
+        return with(links, backups, restore, conditions);
+    }
+
+    public KeyValueStoreStatus with(RestoreStatus restored) {
+        return with(links, backup, restored, conditions);
+    }
+
+    /** Returns this status with a condition in place of the one of its type, or else after all others. */
+    public KeyValueStoreStatus with(Condition condition) {
+        Map<String, Condition> all = new LinkedHashMap<>();
+        conditions.forEach(known -> all.put(known.getType(), known));
+        all.put(condition.getType(), condition);
+        return with(links, backup, restore, List.copyOf(all.values()));
+    }
+
+    private KeyValueStoreStatus with(
+            List<Link> linked, @Nullable BackupStatus backups, @Nullable RestoreStatus restored, List<Condition> all) {
         return new KeyValueStoreStatus(
                 observedGeneration,
                 clusterId,
@@ -86,6 +113,8 @@ public record KeyValueStoreStatus(
                 pools,
                 members,
                 linked,
+                backups,
+                restored,
                 all);
     }
 

@@ -34,6 +34,19 @@ final class Rules {
     static final String HOST_PATTERN = "^((\\*\\.)?[a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?"
             + "(\\.[a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?)*|[0-9a-fA-F:]*:[0-9a-fA-F:.]*)$";
 
+    static final String OBJECT_NAME_PATTERN = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$";
+
+    /** The form of a CronJob's schedule. The operator checks the numbers. */
+    private static final String SCHEDULE_PATTERN = "^(@(yearly|annually|monthly|weekly|daily|midnight|hourly)"
+            + "|[-0-9*?,/]+( +[-0-9*?,/]+){2}( +[-0-9A-Za-z*?,/]+){2})$";
+
+    /** A bucket and a path. It has no $, which Kubernetes would expand in the arguments of a pod. */
+    private static final String BUCKET_PATTERN = "^s3://[a-z0-9][-a-z0-9.]{1,61}[a-z0-9](/[-A-Za-z0-9_.=]+)*/?$";
+
+    private static final String BUCKET_FORM =
+            " must be s3://bucket or s3://bucket/path, with a bucket of 3 to 63 characters (a-z, 0-9, -, .)"
+                    + " and a path of letters, digits and -_.=/";
+
     static final String NAME =
             "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && self.metadata.name.size() <= 30";
     static final String NAME_MESSAGE =
@@ -93,6 +106,20 @@ final class Rules {
             + " || (!has(c.command) && !has(c.args) && !has(c.image) && !has(c.resources)))";
     static final String NODE_KEPT_MESSAGE = "spec.nodePools.template.patch must not change the command, args, image or "
             + "resources of the container node: spec.image and the pool's resources do that";
+
+    static final String SCHEDULE = "self.schedule.matches('" + SCHEDULE_PATTERN + "')";
+    static final String SCHEDULE_MESSAGE = "spec.backup.schedule must have five fields (minute, hour, day, month,"
+            + " weekday) such as '0 3 * * *', or be @hourly, @daily, @weekly, @monthly or @yearly";
+    static final String DESTINATION = "self.destination.matches('" + BUCKET_PATTERN + "')";
+    static final String DESTINATION_MESSAGE = "spec.backup.destination" + BUCKET_FORM;
+    static final String SOURCE = "self.source.matches('" + BUCKET_PATTERN + "')";
+    static final String SOURCE_MESSAGE = "spec.restoreFrom.source" + BUCKET_FORM;
+    static final String RESTORE_NEW = "!has(self.restoreFrom) || has(oldSelf.restoreFrom)";
+    static final String RESTORE_NEW_MESSAGE =
+            "spec.restoreFrom fills only a new store, and cannot be added to one that exists";
+    static final String RESTORE_UNLINKED = "!has(self.restoreFrom) || !has(self.links)";
+    static final String RESTORE_UNLINKED_MESSAGE = "spec.links cannot be set together with spec.restoreFrom, since"
+            + " restored keys would return in all linked stores: remove restoreFrom after the restore";
 
     static final String FACTOR_FIXED = "self.factor == oldSelf.factor";
     static final String FACTOR_FIXED_MESSAGE = "spec.replication.factor is immutable";
@@ -201,6 +228,12 @@ final class Rules {
                 .filter(container -> container.path("name").asText().equals("node"))
                 .noneMatch(node ->
                         Stream.of("command", "args", "image", "resources").anyMatch(node::has)));
+
+        rules.put(SCHEDULE, (self, old) -> self.path("schedule").asText().matches(SCHEDULE_PATTERN));
+        rules.put(DESTINATION, (self, old) -> self.path("destination").asText().matches(BUCKET_PATTERN));
+        rules.put(SOURCE, (self, old) -> self.path("source").asText().matches(BUCKET_PATTERN));
+        rules.put(RESTORE_NEW, (self, old) -> !self.has("restoreFrom") || old.has("restoreFrom"));
+        rules.put(RESTORE_UNLINKED, (self, old) -> !self.has("restoreFrom") || !self.has("links"));
 
         rules.put(FACTOR_FIXED, fixed("factor"));
         rules.put(READ_QUORUM_FIXED, fixed("readQuorum"));

@@ -1,6 +1,7 @@
 package dev.stator.operator.desired;
 
 import dev.stator.operator.plan.Volume;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,7 +20,16 @@ public final class KeptAuthority {
 
     /** @param secret the Secret with the authority and its key */
     public static Secret of(Secret secret, List<Volume> volumes) {
-        List<OwnerReference> owners = new ArrayList<>(secret.getMetadata().getOwnerReferences());
+        return new SecretBuilder(secret)
+                .editMetadata()
+                .withOwnerReferences(owners(secret.getMetadata(), volumes))
+                .endMetadata()
+                .build();
+    }
+
+    /** Returns the owners of an object, and the volumes beside them. */
+    static List<OwnerReference> owners(ObjectMeta object, List<Volume> volumes) {
+        List<OwnerReference> owners = new ArrayList<>(object.getOwnerReferences());
         volumes.stream()
                 .filter(volume -> !volume.isLeaving())
                 .sorted(Comparator.comparing(Volume::name))
@@ -30,10 +40,6 @@ public final class KeptAuthority {
                         .withUid(volume.uid())
                         .build())
                 .forEach(owners::add);
-        return new SecretBuilder(secret)
-                .editMetadata()
-                .withOwnerReferences(owners)
-                .endMetadata()
-                .build();
+        return owners;
     }
 }

@@ -95,6 +95,21 @@ public record Names(String store, String namespace) {
         return store + "-link-state";
     }
 
+    /** Returns the name of the CronJob. With at most 37 characters it leaves room for those of Jobs and pods. */
+    public String backup() {
+        return store + "-backup";
+    }
+
+    /** Returns the name of the Job that fills a new store, and of the ConfigMap that records it. */
+    public String restore() {
+        return store + "-restore";
+    }
+
+    /** Returns the name of the NetworkPolicy for the pods of Jobs. The policy of no other store has a dot. */
+    String jobPolicy() {
+        return store + ".backup";
+    }
+
     /** Returns the name of a node's volume. */
     public String volume(String node) {
         return VOLUME + "-" + node;
@@ -126,6 +141,13 @@ public record Names(String store, String namespace) {
     public Map<String, String> labels() {
         Map<String, String> labels = selector();
         labels.put(MANAGED_BY, OPERATOR);
+        return labels;
+    }
+
+    /** Returns the labels of the pods that back up or restore the store. They do not match {@link #selector}. */
+    public Map<String, String> jobLabels() {
+        Map<String, String> labels = labels();
+        labels.put("app.kubernetes.io/component", "backup");
         return labels;
     }
 

@@ -4,6 +4,8 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NetworkAccess;
 import dev.stator.operator.plan.LinkState;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -54,9 +57,12 @@ public final class NodeNetwork {
         if (access.clients() == null || !access.clients().isEmpty()) { // a rule without peers lets everyone in
             ingress.add(rule(Names.HTTPS, Objects.requireNonNullElse(access.clients(), List.of())));
         }
+        if (hasJobs(store)) {
+            ingress.add(rule(Names.HTTPS, List.of(new NetworkPolicyPeer(null, null, jobPods(names)))));
+        }
         ingress.add(rule(Names.INTERNODE, List.of(nodes, operator)));
         ingress.add(rule(Names.ADMIN, List.of()));
-        return new NetworkPolicyBuilder(named(store))
+        return new NetworkPolicyBuilder(named(store, names.store()))
                 .withNewSpec()
                 .withNewPodSelector()
                 .withMatchLabels(names.selector())
@@ -66,6 +72,31 @@ public final class NodeNetwork {
                 .withEgress(hasOtherContainers(store) ? List.of(new NetworkPolicyEgressRule()) : egress(nodes))
                 .endSpec()
                 .build();
+    }
+
+    /**
+     * Returns the NetworkPolicy of the pods that back up and restore. They may connect to anything, since a policy
+     * cannot name the hosts of an object store or of its login. Nothing may connect to them.
+     */
+    static Optional<NetworkPolicy> ofJobs(KeyValueStore store) {
+        if (store.getSpec().networkPolicy() == null || !hasJobs(store)) {
+            return Optional.empty();
+        }
+        return Optional.of(new NetworkPolicyBuilder(named(store, Names.of(store).jobPolicy()))
+                .withNewSpec()
+                .withPodSelector(jobPods(Names.of(store)))
+                .withPolicyTypes("Ingress", "Egress")
+                .withEgress(new NetworkPolicyEgressRule())
+                .endSpec()
+                .build());
+    }
+
+    private static boolean hasJobs(KeyValueStore store) {
+        return store.getSpec().backup() != null || store.getSpec().restoreFrom() != null;
+    }
+
+    private static LabelSelector jobPods(Names names) {
+        return new LabelSelectorBuilder().withMatchLabels(names.jobLabels()).build();
     }
 
     /**
@@ -105,11 +136,18 @@ public final class NodeNetwork {
         return List.of(dns.build(), new NetworkPolicyEgressRule(List.of(port(Names.INTERNODE, "TCP")), List.of(nodes)));
     }
 
-    /** Returns a NetworkPolicy with only its name, to look for one that is not wanted. */
-    public static NetworkPolicy named(KeyValueStore store) {
+    /** Returns the NetworkPolicies that the store should not have, with only their names, to look for them. */
+    public static List<NetworkPolicy> unwanted(KeyValueStore store) {
         Names names = Names.of(store);
+        if (store.getSpec().networkPolicy() == null) {
+            return List.of(named(store, names.store()), named(store, names.jobPolicy()));
+        }
+        return hasJobs(store) ? List.of() : List.of(named(store, names.jobPolicy()));
+    }
+
+    private static NetworkPolicy named(KeyValueStore store, String name) {
         return new NetworkPolicyBuilder()
-                .withMetadata(StoreObjects.metadata(store, names.store(), names.labels()))
+                .withMetadata(StoreObjects.metadata(store, name, Names.of(store).labels()))
                 .build();
     }
 

@@ -43,7 +43,7 @@ public final class StoreObjects {
      * Names volumes whose data may be lost with the host. Otherwise the cluster autoscaler would never remove that
      * host.
      */
-    private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+    static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
     private final KeyValueStore store;
     private final Names names;
@@ -86,6 +86,7 @@ public final class StoreObjects {
         all.add(disruptionBudget(evictionsMax, replaced));
         Optional.ofNullable(store.getSpec().networkPolicy())
                 .ifPresent(access -> all.add(NodeNetwork.policy(store, access)));
+        NodeNetwork.ofJobs(store).ifPresent(all::add);
         for (NodePool pool : store.getSpec().nodePools()) {
             all.add(statefulSet(pool, sizes.getOrDefault(pool.name(), pool.replicas())));
         }

@@ -1,5 +1,11 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.api.KeyValueStore;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
 /** What a condition says. {@code status} is True, False or Unknown; the others are as in a {@link Hold}. */
 record Finding(String status, String reason, String message) {
     static Finding yes(String reason, String message) {
@@ -24,5 +30,15 @@ record Finding(String status, String reason, String message) {
 
     static Finding unknown(Hold why) {
         return unknown(why.reason(), why.message());
+    }
+
+    /** Returns this as a condition of the store. It keeps its time while its status stays. */
+    Condition as(String type, KeyValueStore store, Instant now) {
+        String since = Optional.ofNullable(store.getStatus())
+                .flatMap(old -> Conditions.find(old.conditions(), type))
+                .filter(old -> old.getStatus().equals(status))
+                .map(Condition::getLastTransitionTime)
+                .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());
+        return new Condition(since, message, store.getMetadata().getGeneration(), reason, status, type);
     }
 }

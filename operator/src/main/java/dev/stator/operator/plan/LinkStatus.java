@@ -5,10 +5,8 @@ import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
 import dev.stator.operator.plan.LinkReport.State;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,20 +54,7 @@ public final class LinkStatus {
                         "the store " + LinkPlan.removal(other.givenUpAtSeconds())));
             }
         }
-        String since = Optional.ofNullable(store.getStatus())
-                .flatMap(old -> Conditions.find(old.conditions(), CONDITION))
-                .filter(old -> old.getStatus().equals(finding.status()))
-                .map(Condition::getLastTransitionTime)
-                .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());
-        return status.with(
-                links,
-                new Condition(
-                        since,
-                        finding.message(),
-                        status.observedGeneration(),
-                        finding.reason(),
-                        finding.status(),
-                        CONDITION));
+        return status.with(links, finding.as(CONDITION, store, now));
     }
 
     /** Describes the links whose state has changed. To catch up is no event, nor is a store whose nodes are silent. */

@@ -70,6 +70,8 @@ public final class StatusReport {
                         .map(ring -> members(store, ring, live.orElseThrow(), seen))
                         .orElse(List.of()),
                 List.of(),
+                null,
+                null,
                 conditions);
     }
 

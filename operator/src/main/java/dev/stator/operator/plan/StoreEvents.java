@@ -30,6 +30,7 @@ public final class StoreEvents {
             CertificateCheck.EXPIRED,
             CertificateCheck.OPEN,
             StatusReport.UPGRADE_HELD,
+            RestoreReport.FAILED,
             PlanApproval.NEEDED);
 
     private StoreEvents() {}
@@ -225,6 +226,7 @@ public final class StoreEvents {
             Conditions.ROLLOUT,
             "RingNotHeard",
             "RingNotRead",
+            RestoreReport.RESTORING,
             "PredecessorLeaving");
 
     private static boolean isTrue(Condition condition) {

@@ -1,5 +1,9 @@
 package dev.stator.operator.reconcile;
 
+import static dev.stator.operator.reconcile.NextCheck.AT_ONCE;
+import static dev.stator.operator.reconcile.NextCheck.SOON;
+import static dev.stator.operator.reconcile.NextCheck.STUCK;
+
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.DeletionPolicy;
 import dev.stator.operator.api.KeyValueStore;
@@ -10,13 +14,16 @@ import dev.stator.operator.desired.KeptAuthority;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.NodeNetwork;
 import dev.stator.operator.desired.Platform;
+import dev.stator.operator.desired.StoreAddress;
 import dev.stator.operator.desired.StoreObjects;
 import dev.stator.operator.desired.TlsSecrets;
 import dev.stator.operator.plan.Adoption;
+import dev.stator.operator.plan.BackupReport;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.LinkStatus;
 import dev.stator.operator.plan.Observed;
+import dev.stator.operator.plan.RestoreReport;
 import dev.stator.operator.plan.RingDecision;
 import dev.stator.operator.plan.RolloutDecision;
 import dev.stator.operator.plan.StatusReport;
@@ -53,13 +60,6 @@ import org.jspecify.annotations.Nullable;
  * cannot follow ends the pass with {@link EarlyEnd}.
  */
 final class Pass {
-    private static final Duration AT_ONCE = Duration.ofMillis(100);
-    private static final Duration SOON = Duration.ofSeconds(1);
-    private static final Duration WORKING = Duration.ofSeconds(10);
-    private static final Duration STUCK = Duration.ofSeconds(30);
-    private static final Duration AT_REST =
-            Duration.ofMinutes(1); // hints and comparisons of nodes are no events of Kubernetes
-
     /**
      * What all passes of an operator share.
      *
@@ -92,6 +92,7 @@ final class Pass {
     private final Platform platform;
     private final Instant now;
     private final Certificates certificates;
+    private final StoreJobs jobs;
 
     /** The objects that the store should have, in the order of writing, each with its current version. */
     private final Map<HasMetadata, Optional<? extends HasMetadata>> wanted = new LinkedHashMap<>();
@@ -100,11 +101,12 @@ final class Pass {
     private @Nullable StoreLinks links;
     private boolean hasActed;
 
-    Pass(Shared shared, KeyValueStore store, StoreApi api, Platform platform, Instant now) {
+    Pass(Shared shared, KeyValueStore store, StoreApi api, StoreJobs jobs, Platform platform, Instant now) {
         this.shared = shared;
         this.store = store;
         this.names = Names.of(store);
         this.api = api;
+        this.jobs = jobs;
         this.platform = platform;
         this.now = now;
         this.certificates = new Certificates(store, api, platform, now);
@@ -146,6 +148,7 @@ final class Pass {
 
         // 4. Read all objects with names of the store. If one belongs to another owner, change nothing.
         wantSecrets(tls, found.volumes());
+        jobs.want(seen, wanted::put);
         objects.all(plan.sizes(), plan.evictionsMax(seen), plan.replacedTogether(), certificates.clients())
                 .forEach(object -> wanted.put(links(seen).completed(object), find(object, found.statefulSets())));
         requireOurs(existing());
@@ -156,10 +159,11 @@ final class Pass {
         if (!store.getSpec().paused()) {
             plan = write(plan, data, found, running);
             links(seen).write(tls, this::record);
+            jobs.write(running, StoreAddress.of(store, secrets, certificates.clients()), this::record);
         }
 
         // 6. Write the status, and events for what changed.
-        return links(seen).next(finish(plan, seen));
+        return jobs.next(links(seen).next(finish(plan, seen)));
     }
 
     /** Decides about links once in a pass. */
@@ -358,9 +362,8 @@ final class Pass {
     }
 
     private void removeNetworkPolicy() {
-        if (store.getSpec().networkPolicy() == null) {
-            api.findIfAllowed(NodeNetwork.named(store)).filter(api::isOurs).ifPresent(api::delete);
-        }
+        NodeNetwork.unwanted(store)
+                .forEach(policy -> api.findIfAllowed(policy).filter(api::isOurs).ifPresent(api::delete));
     }
 
     private void removeEmptyPools(StorePlan plan, Map<String, StatefulSet> statefulSets) {
@@ -380,7 +383,7 @@ final class Pass {
         if (store.getSpec().stopped()) {
             shared.heard().forget(seen.clusterId()); // otherwise all nodes count as silent when they start again
         }
-        return plan.refused().isPresent() ? STUCK : again(plan, status);
+        return plan.refused().isPresent() ? STUCK : hasActed ? AT_ONCE : NextCheck.of(store, plan, status);
     }
 
     /** Writes into the status why the operator changes nothing. */
@@ -395,7 +398,7 @@ final class Pass {
                 .orElse(List.of());
         KeyValueStoreStatus status = StatusReport.of(
                 store, seen, plan, names.url(store.getSpec().service().port()), certificates.report(secrets), now);
-        status = links(seen).addTo(status);
+        status = jobs.addTo(links(seen).addTo(status));
         boolean isStep = plan.ring() instanceof RingDecision.Publish
                 && plan.ring().changing().isPresent();
         if (isStep && shared.pace().isTooSoon(store, now) && StatusReport.isSameStory(store.getStatus(), status)) {
@@ -404,6 +407,8 @@ final class Pass {
         if (!status.equals(store.getStatus())) {
             StoreEvents.turned(before, status.conditions()).forEach(this::record);
             LinkStatus.turned(store.getStatus(), status).forEach(this::record);
+            RestoreReport.turned(store.getStatus(), status).forEach(this::record);
+            BackupReport.turned(store.getStatus(), status).forEach(this::record);
             api.writeStatus(status);
             shared.pace().wrote(store, now);
         }
@@ -412,27 +417,6 @@ final class Pass {
 
     private void record(StoreEvents.Event event) {
         shared.events().record(store, event, now);
-    }
-
-    private Duration again(StorePlan plan, KeyValueStoreStatus status) {
-        if (hasActed) {
-            return AT_ONCE;
-        }
-        if (plan.ring() instanceof RingDecision.Wait wait) {
-            return wait.hold().isWarning() ? STUCK : SOON;
-        }
-        if (plan.ring() instanceof RingDecision.Send) {
-            return SOON;
-        }
-        if (plan.ring() instanceof RingDecision.Changing changing) {
-            boolean isMoving = changing.progress().replicas().moving() > 0;
-            boolean needsPerson =
-                    plan.ring().stuck().isPresent() || changing.progress().isUnapproved();
-            return isMoving || !needsPerson ? SOON : WORKING;
-        }
-        boolean isSettled =
-                StatusReport.areCopiesSettled(status) || store.getSpec().stopped();
-        return plan.isAtRest() && isSettled ? AT_REST : WORKING;
     }
 
     /** Ends a pass before its last step, with the time until the next check. */

@@ -1,10 +1,12 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.admin.Nodes;
+import dev.stator.operator.api.BackupStatus;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.EventLog;
 import dev.stator.operator.dependent.Installation;
+import dev.stator.operator.dependent.JobApi;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.Platform;
@@ -30,6 +32,7 @@ import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,25 +64,30 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
 
     private final KubernetesClient client;
     private final Pass.Shared shared;
+    private final String cliImage;
     private final String domain;
     private volatile @Nullable Platform platform;
     private final Clock clock;
     private final Installation installation;
     private final Map<ResourceID, Boolean> unavailable = new ConcurrentHashMap<>();
+    private final Map<ResourceID, BackupStatus> backups = new ConcurrentHashMap<>();
 
     /**
      * @param defaultImage the image of nodes whose store names none
+     * @param cliImage the image of the pods that back up and restore stores
      * @param domain the domain of the Kubernetes cluster
      */
     public StoreReconciler(
             KubernetesClient client,
             Nodes nodes,
             String defaultImage,
+            String cliImage,
             String domain,
             UpgradeTurns turns,
             Installation installation,
             Clock clock) {
         this.client = client;
+        this.cliImage = cliImage;
         this.domain = domain;
         this.installation = installation;
         this.clock = clock;
@@ -96,6 +104,11 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     /** Returns of each store whether it should serve and has partitions with too few nodes. */
     public Map<ResourceID, Boolean> unavailable() {
         return Map.copyOf(unavailable);
+    }
+
+    /** Returns the results of backups, for each store that declares them. */
+    public Map<ResourceID, BackupStatus> backups() {
+        return Map.copyOf(backups);
     }
 
     @Override
@@ -135,6 +148,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         if (store == null || store.getMetadata().getDeletionTimestamp() != null) {
             shared.pace().forget(known);
             unavailable.remove(ResourceID.fromResource(known));
+            backups.remove(ResourceID.fromResource(known));
             Optional.ofNullable(known.getStatus())
                     .map(KeyValueStoreStatus::clusterId)
                     .ifPresent(shared.heard()::forget);
@@ -143,7 +157,14 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
             }
             return Optional.empty();
         }
-        Duration next = new Pass(shared, store, new StoreApi(client, store), platform(), clock.instant()).run();
+        StoreApi api = new StoreApi(client, store);
+        Instant now = clock.instant();
+        StoreJobs jobs = new StoreJobs(store, api, new JobApi(client, store), cliImage, platform(), now);
+        Duration next = new Pass(shared, store, api, jobs, platform(), now).run();
+        backups.compute(
+                ResourceID.fromResource(store),
+                (id, before) ->
+                        store.getStatus() == null ? null : store.getStatus().backup());
         unavailable.put(ResourceID.fromResource(store), isUnavailable(store));
         return Optional.of(next);
     }

@@ -71,7 +71,7 @@ class CrdTest {
 
         assertThat(rules)
                 .contains(Rules.NAME, Rules.ENOUGH_NODES, Rules.SIZE_GROWS)
-                .hasSize(28);
+                .hasSize(33);
     }
 
     /**

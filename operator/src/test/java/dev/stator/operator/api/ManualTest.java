@@ -16,8 +16,9 @@ class ManualTest {
 
     @Test
     void everyExampleIsAccepted() throws IOException {
-        List<String> examples = EXAMPLE.matcher(
-                        Files.readString(MANUAL) + Files.readString(MANUAL.resolveSibling("REGIONS.md")))
+        List<String> examples = EXAMPLE.matcher(Files.readString(MANUAL)
+                        + Files.readString(MANUAL.resolveSibling("REGIONS.md"))
+                        + Files.readString(MANUAL.resolveSibling("BACKUP-KUBERNETES.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -95,6 +95,9 @@ class RulesTest {
                     }
                 }
                 value.withArray("nodePools");
+                Stream.of("restoreFrom", "links")
+                        .filter(field -> random.nextBoolean())
+                        .forEach(value::putObject);
             }
             case "spec.replication" ->
                 value.put("factor", random.nextInt(1, 8))
@@ -143,10 +146,20 @@ class RulesTest {
                     }
                 }
             }
+            case "spec.backup" ->
+                value.put("schedule", one(random, "0 3 * * *", "*/5 1-3 ? jan MON", "@daily", "@every 1h", "0 3 * *"))
+                        .put("destination", bucket(random));
+            case "spec.restoreFrom" -> value.put("source", bucket(random));
             case "spec.hintedHandoff" -> value.put("maxBytesPerNode", quantity(random));
             default -> throw new IllegalStateException("this method has no random values for " + place);
         }
         return value;
+    }
+
+    private static String bucket(Random random) {
+        return one(random, "s3://", "s3://", "gs://", "")
+                + one(random, "backups", "a.b-c", "ab", "Backups")
+                + one(random, "", "/", "/shop/Cart_1", "//cart", "/$(HOME)", "/cart\n");
     }
 
     private static String quantity(Random random) {

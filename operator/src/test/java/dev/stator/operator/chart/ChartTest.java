@@ -212,9 +212,10 @@ class ChartTest {
 
         assertThat(container.get("image").asText()).isEqualTo("registry.example.com/team/stator-operator:1.2.3");
         assertThat(container.get("env"))
-                .filteredOn(variable -> variable.get("name").asText().equals("STATOR_NODE_IMAGE"))
+                .filteredOn(variable -> variable.get("name").asText().endsWith("_IMAGE"))
                 .extracting(variable -> variable.get("value").asText())
-                .containsExactly("registry.example.com/team/stator-node:1.2.3");
+                .containsExactly(
+                        "registry.example.com/team/stator-node:1.2.3", "registry.example.com/team/stator-cli:1.2.3");
     }
 
     @Test

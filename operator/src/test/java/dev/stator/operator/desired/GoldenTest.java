@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.plan.RestoreRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -88,6 +93,42 @@ class GoldenTest {
                   deletionPolicy: Delete
                   image: example.com/node:2
                 """)));
+    }
+
+    @Test
+    void objectsOfBackupsAndOfARestore() throws IOException {
+        KeyValueStore store = store("""
+                apiVersion: stator.dev/v1alpha1
+                kind: KeyValueStore
+                metadata: {name: cart, namespace: shop}
+                spec:
+                  nodePools:
+                  - {name: std, replicas: 12, template: {tolerations: [{key: dedicated, operator: Exists}]}}
+                  networkPolicy: {clients: []}
+                  backup: {schedule: "0 3 * * *", destination: "s3://backups/cart", secretName: s3, keep: 7}
+                  restoreFrom: {source: "s3://backups/old", serviceAccountName: reader}
+                """);
+        Pod node = new PodBuilder()
+                .withNewSpec()
+                .addNewImagePullSecret("registry")
+                .endSpec()
+                .build();
+        StoreAddress address = StoreAddress.of(store, Map.of(), Optional.empty());
+        JobTemplate template = new JobTemplate(store, "stator-cli:1", Platform.DEFAULT, address, List.of(node, node));
+        JobTemplate onOpenShift =
+                new JobTemplate(store, "stator-cli:1", new Platform("local", true), address, List.of());
+        RestoreRecord record =
+                new RestoreRecord("uid", "s3://backups/old", Optional.empty(), Instant.EPOCH, Optional.empty());
+        List<HasMetadata> objects = new ArrayList<>(objects(store));
+        objects.removeIf(object -> !(object instanceof NetworkPolicy));
+
+        objects.add(BackupObjects.cronJob(
+                template, Objects.requireNonNull(store.getSpec().backup()), false));
+        objects.add(RestoreObjects.record(store, record, List.of()));
+        objects.add(RestoreObjects.job(
+                onOpenShift, Objects.requireNonNull(store.getSpec().restoreFrom()), record, Optional.empty()));
+
+        assertGolden("backups", objects);
     }
 
     @Test

@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,6 +37,8 @@ final class Controllers {
             Service.class,
             ConfigMap.class,
             Secret.class,
+            CronJob.class,
+            Job.class,
             PodDisruptionBudget.class);
 
     private final FakeApi api;
@@ -267,7 +271,8 @@ final class Controllers {
 
     /** Runs the node of a pod. The node is ready once it has a ring, unless it is in doubt. */
     private void run(Pod pod) {
-        if (pod.getMetadata().getOwnerReferences().isEmpty()) {
+        if (pod.getMetadata().getOwnerReferences().stream()
+                .noneMatch(owner -> owner.getKind().equals("StatefulSet"))) {
             return; // the pod belongs to another owner
         }
         String name = pod.getMetadata().getName();

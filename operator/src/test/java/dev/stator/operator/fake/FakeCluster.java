@@ -217,6 +217,10 @@ public final class FakeCluster implements AutoCloseable {
         api.keepPods(keeps);
     }
 
+    public Instant now() {
+        return now;
+    }
+
     public void pass(Duration time) {
         now = now.plus(time);
     }

@@ -49,6 +49,7 @@ public final class FakeOperator {
                 cluster.operatorsClient(),
                 new LivingNodes(),
                 image,
+                "stator-cli:1",
                 Platform.DEFAULT.domain(),
                 new UpgradeTurns(cluster.operatorsClient(), Set.of(), 1),
                 new Installation(cluster.operatorsClient(), installation),

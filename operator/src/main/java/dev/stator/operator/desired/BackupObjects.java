@@ -1,0 +1,63 @@
+package dev.stator.operator.desired;
+
+import dev.stator.operator.api.Backup;
+import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.JobRun;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds the CronJob that backs up a store, and recognizes its Jobs. */
+public final class BackupObjects {
+    /** All pods of a Job use this name, and no other Job does, not even one of the same name. */
+    private static final String NAME = "$(JOB_NAME)-$(JOB_UID)";
+
+    /** Kubernetes looks back only this far, so it never counts the 100 missed times at which it may give up. */
+    private static final Duration START_DELAY_MAX = Duration.ofHours(1);
+
+    /** Ends a Job that hangs unnoticed, since it keeps all later ones from starting. */
+    private static final Duration RUN_MAX = Duration.ofDays(3);
+
+    private BackupObjects() {}
+
+    public static CronJob cronJob(JobTemplate template, Backup backup, boolean isSuspended) {
+        KeyValueStore store = template.store();
+        List<String> command = new ArrayList<>(List.of("backup", "--to", backup.destination(), "--name", NAME));
+        command.addAll(List.of("--owner", store.getMetadata().getUid()));
+        Optional.ofNullable(backup.keep()).ifPresent(keep -> command.addAll(List.of("--keep", keep.toString())));
+        JobSpec job = template.of(command, backup.secretName(), backup.serviceAccountName());
+        job.setActiveDeadlineSeconds(RUN_MAX.toSeconds());
+        return new CronJobBuilder(named(store))
+                .withNewSpec()
+                .withSchedule(backup.schedule())
+                .withTimeZone(backup.timeZone())
+                .withSuspend(isSuspended)
+                .withConcurrencyPolicy("Forbid")
+                .withStartingDeadlineSeconds(START_DELAY_MAX.toSeconds())
+                .withNewJobTemplate()
+                .withNewMetadata()
+                .withLabels(Names.of(store).jobLabels())
+                .endMetadata()
+                .withSpec(job)
+                .endJobTemplate()
+                .endSpec()
+                .build();
+    }
+
+    /** Returns a CronJob with only its name, to look for it. */
+    public static CronJob named(KeyValueStore store) {
+        Names names = Names.of(store);
+        return new CronJobBuilder()
+                .withMetadata(StoreObjects.metadata(store, names.backup(), names.labels()))
+                .build();
+    }
+
+    /** Returns whether a Job of the CronJob makes a backup. Users also create such Jobs with other arguments. */
+    public static boolean isBackup(JobRun run) {
+        return run.option("--name").equals(Optional.of(NAME));
+    }
+}
