@@ -19,11 +19,12 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Keeps keys in memory behind the parts of the HTTP API that import, export and delete use. A context is the number of
- * the last write that it covers. A page has two keys.
+ * Keeps keys in memory behind the parts of the HTTP API that bulk commands use. A context is the number of the last
+ * write that it covers. A page has two keys, and the store has four partitions.
  */
 final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -43,9 +44,34 @@ final class MemoryKeys implements HttpHandler {
     private final Set<String> writeIds = new HashSet<>();
     private final List<String> refusals = new ArrayList<>();
     private final Set<String> acknowledged = new HashSet<>();
+    private final List<String> lists = new ArrayList<>();
+    private Predicate<String> isRefused = query -> false;
+    private String listRefusal = "";
+    private String name = "cart";
+    private String clusterId = "first";
     private int writes;
     private int unknown;
     private Instant now = Instant.parse("2026-06-01T00:00:00Z");
+
+    /** Makes this another store. */
+    synchronized MemoryKeys as(String newName, String newClusterId) {
+        name = newName;
+        clusterId = newClusterId;
+        return this;
+    }
+
+    /** Refuses the lists with these queries. */
+    synchronized void refuseLists(Predicate<String> queries, String reason) {
+        isRefused = queries;
+        listRefusal = reason;
+    }
+
+    /** Returns the queries of the lists that were served since the last call. */
+    synchronized List<String> takeLists() {
+        List<String> taken = List.copyOf(lists);
+        lists.clear();
+        return taken;
+    }
 
     /** Adds a version beside the existing ones. */
     MemoryKeys with(String key, String value) {
@@ -104,7 +130,13 @@ final class MemoryKeys implements HttpHandler {
     public synchronized void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String path = exchange.getRequestURI().toString().replace("/v1/keys?key=", "/v1/keys/");
-        if (path.startsWith("/v1/keys?")) {
+        if (path.equals("/v1/store")) {
+            Object store = Map.of("name", name, "clusterId", clusterId, "settings", Map.of("partitions", 4));
+            answer(exchange, 200, "application/json", JSON.writeValueAsBytes(store));
+        } else if (path.startsWith("/v1/keys?") && isRefused.test(path)) {
+            problem(exchange, 400, "{\"detail\":\"" + listRefusal + "\"}");
+        } else if (path.startsWith("/v1/keys?")) {
+            lists.add(path);
             list(exchange, parameters(exchange.getRequestURI().getRawQuery()));
         } else if (path.startsWith("/v1/keys/")) {
             String key = URLDecoder.decode(path.substring("/v1/keys/".length()), StandardCharsets.UTF_8);
@@ -169,6 +201,7 @@ final class MemoryKeys implements HttpHandler {
         List<String> wanted = keys.tailMap(asked.getOrDefault("after", ""), false).keySet().stream()
                 .filter(key -> key.startsWith(asked.getOrDefault("prefix", "")))
                 .filter(key -> !keys.getOrDefault(key, List.of()).isEmpty())
+                .filter(key -> isIn(asked.getOrDefault("segment", "0/1"), key))
                 .toList();
         StringBuilder page = new StringBuilder();
         for (String key : wanted.subList(0, Math.min(PAGE_KEYS, wanted.size()))) {
@@ -191,6 +224,11 @@ final class MemoryKeys implements HttpHandler {
                     .append('\n');
         }
         answer(exchange, 200, "application/jsonl", page.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isIn(String segment, String key) {
+        String[] numbers = segment.split("/", -1);
+        return Math.floorMod(key.hashCode(), Integer.parseInt(numbers[1])) == Integer.parseInt(numbers[0]);
     }
 
     private static Map<String, Object> json(Version version) {

@@ -2,17 +2,11 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("faults")
 class BackupIT {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
     /** The figures in the manual are measured with 100,000 keys. */
     private static final int KEYS = Integer.getInteger("backup.keys", 400);
@@ -85,7 +77,7 @@ class BackupIT {
 
     @Test
     void copiedDisksHoldTheKeysOfThatMoment() throws IOException {
-        for (String command : commands("## Back up and restore", 1)) {
+        for (String command : commands("## Back up and restore", 0)) {
             shell.bash(command, 120).orFail();
         }
         Map<String, String> before = keysOf("--data .stator/cart");
@@ -98,35 +90,6 @@ class BackupIT {
         assertThat(shell.stator("get", "key/1").out()).startsWith("xxx");
     }
 
-    /** The shell script of docs/examples/backup.yaml, with this store's addresses. */
-    @Test
-    void theNightlyJobWritesAFileThatIsImported() throws IOException {
-        String job = "";
-        for (JsonNode document : YAML.readerFor(JsonNode.class)
-                .<JsonNode>readValues(
-                        Path.of("..", "docs", "examples", "backup.yaml").toFile())
-                .readAll()) {
-            job += document.at("/spec/jobTemplate/spec/template/spec/containers/0/args/0")
-                    .asText();
-        }
-        JsonNode cluster =
-                JSON.readTree(directory.resolve(".stator/cart/cluster.json").toFile());
-        Files.writeString(
-                directory.resolve("job.sh"),
-                job.replace("/backups", directory.resolve("backups").toString())
-                        .replace("/ca/ca.crt", cluster.path("ca").asText())
-                        .replace("/tmp/page", directory.resolve("page").toString())
-                        .replace("https://cart:8443", cluster.at("/nodes/0/url").asText()));
-        Map<String, String> before = keysOf("--data .stator/cart");
-
-        shell.bash("mkdir backups && sh -eu job.sh", 300).orFail();
-        shell.bash("stator delete --prefix key/1 --yes && stator delete two", 300)
-                .orFail();
-        shell.bash("cat backups/cart-*.gz | stator import -", 300).orFail();
-
-        assertThat(keysOf("--data .stator/cart")).isEqualTo(before);
-    }
-
     /** Prints how long a command took, for the manual. */
     private void time(String command) {
         long begun = System.nanoTime();
@@ -136,19 +99,8 @@ class BackupIT {
                 (System.nanoTime() - begun) / 1e9, command, result.out().strip());
     }
 
-    /** Returns the types and values of each key's versions. */
     private Map<String, String> keysOf(String store) throws IOException {
-        shell.bash("stator export " + store + " > all.jsonl", 600).orFail();
-        Map<String, String> keys = new TreeMap<>();
-        for (String line : Files.readAllLines(directory.resolve("all.jsonl"))) {
-            JsonNode entry = JSON.readTree(line);
-            List<String> versions = new ArrayList<>();
-            entry.path("versions")
-                    .forEach(version -> versions.add(version.path("contentType").asText() + " "
-                            + version.path("value").asText()));
-            keys.put(entry.path("key").asText(), versions.stream().sorted().collect(Collectors.joining(", ")));
-        }
-        return keys;
+        return Exported.keys(shell, store);
     }
 
     /** Returns the commands in a block below a heading of the manual. */

@@ -26,6 +26,7 @@ record BackupFolder(Destination destination, String name) {
     private static final String HEADER = "backup.json";
     private static final String MANIFEST = "manifest.json";
     private static final Pattern CHECKPOINT = Pattern.compile("checkpoint-[0-9]+-of-[0-9]+\\.json");
+    private static final String NO_JSON = "it is cut short, or not the JSON of a backup";
     private static final int DELETES_AT_ONCE = 16;
 
     private static final ObjectMapper JSON = new ObjectMapper()
@@ -187,11 +188,13 @@ record BackupFolder(Destination destination, String name) {
             return Optional.empty();
         }
         try (FileChannel channel = found.get()) {
-            return Optional.ofNullable(JSON.readValue(new ChannelInput(channel), type));
+            T value = JSON.readValue(new ChannelInput(channel), type);
+            if (value == null) {
+                throw new DamagedFile(file + " cannot be read: " + NO_JSON);
+            }
+            return Optional.of(value);
         } catch (JacksonException | CharConversionException e) {
-            String reason = e.getCause() instanceof IllegalArgumentException rule
-                    ? rule.getMessage()
-                    : "it is cut short, or not the JSON of a backup";
+            String reason = e.getCause() instanceof IllegalArgumentException rule ? rule.getMessage() : NO_JSON;
             throw new DamagedFile(file + " cannot be read: " + reason, e);
         }
     }

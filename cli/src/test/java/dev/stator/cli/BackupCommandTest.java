@@ -1,0 +1,253 @@
+package dev.stator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.backup.Backup;
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Messages;
+import dev.stator.cli.backup.Share;
+import dev.stator.cli.backup.Source;
+import dev.stator.client.Address;
+import dev.stator.client.ClientConfig;
+import dev.stator.client.StatorClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Backs a store up to a directory: whole, interrupted, in shares, and beside other backups. */
+class BackupCommandTest {
+    private static final Backup.Limits PAGE_A_PART =
+            new Backup.Limits(1, Duration.ZERO, Duration.ofMillis(200), Duration.ofMillis(20));
+
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private BackupScene scene;
+
+    @BeforeEach
+    void open() throws Exception {
+        scene = new BackupScene(directory);
+    }
+
+    @Test
+    void eachPartIsAFileThatImportReads() throws IOException {
+        scene.keys.with("key/1", "sibling").with("caf\u00e9\n", "");
+
+        assertThat(scene.backup("--name", "one").out()).contains("the backup one is complete: 21 keys", "in 4 parts");
+
+        MemoryKeys other = scene.emptyStore();
+        for (Path part : scene.parts("one")) {
+            assertThat(Called.with(scene.store.called("import", "--strict", part.toString()))
+                            .exit())
+                    .isZero();
+        }
+        assertThat(other.values()).isEqualTo(scene.keys.values());
+        assertThat(scene.place.resolve("one").toFile().list()).hasSize(6).contains("backup.json", "manifest.json");
+        assertThat(scene.keys.takeLists())
+                .filteredOn(list -> list.contains("values"))
+                .isNotEmpty()
+                .allMatch(list -> list.contains("allReplicas=true"));
+    }
+
+    @Test
+    void emptyStoreHasACompleteBackup() {
+        scene.emptyStore();
+
+        assertThat(scene.backup().out()).contains("is complete: 0 keys");
+        assertThat(scene.restore().out()).endsWith("0 keys written\n");
+    }
+
+    @Test
+    void rerunContinuesEachRangeBehindItsLastPart() throws Exception {
+        scene.keys.refuseLists(query -> query.contains("after="), "no quorum");
+        assertThatThrownBy(() -> run(
+                        new Backup.Order(Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty())))
+                .hasMessageContainingAll("is incomplete", "no quorum");
+        String name = scene.listed().get(0).replace(" incomplete", "");
+        JsonNode checkpoint = anyCheckpoint(name);
+        scene.restore().isError(1).says("there is no complete backup");
+        scene.restore("--name", name).isError(1).says("is incomplete");
+        scene.keys.refuseLists(query -> false, "");
+        scene.keys.takeLists();
+
+        assertThat(scene.backup().out()).contains("continuing", "an earlier run has copied", "complete: 20 keys");
+
+        String range = Integer.toString(
+                Integer.parseInt(checkpoint.at("/parts/0/file").asText().substring(5, 7)));
+        assertThat(scene.keys.takeLists())
+                .filteredOn(list -> list.contains("segment=" + range + "/4"))
+                .isNotEmpty()
+                .allMatch(list -> list.contains("after="));
+        assertThat(scene.listed()).containsExactly(name + " complete");
+        assertRestoresAll();
+    }
+
+    @Test
+    void rerunCopiesARangeAgainWhosePartWasLost() throws IOException {
+        scene.backup("--name", "one", "--share", "0/2");
+        Files.delete(scene.parts("one").get(0));
+
+        assertThat(scene.backup("--name", "one").out()).contains("complete: 20 keys");
+
+        assertRestoresAll();
+    }
+
+    @Test
+    void onlyTheLastShareCompletesTheBackup() throws IOException {
+        assertThat(scene.backup("--name", "one", "--share", "0/2").out()).contains("the last share completes");
+        assertThat(scene.listed()).containsExactly("one incomplete");
+        scene.keys.takeLists();
+
+        assertThat(scene.backup("--name", "one", "--share", "1/2").out()).contains("complete: 20 keys");
+
+        assertThat(scene.keys.takeLists()).noneMatch(list -> list.matches(".*segment=[02]/4.*"));
+        assertThat(scene.backup("--name", "one", "--share", "0/2").exit())
+                .as("a pod that runs again")
+                .isZero();
+        assertRestoresAll();
+    }
+
+    @Test
+    void lastShareCopiesTheRangesOfOneThatNeverRuns() throws Exception {
+        List<String> said = run(new Backup.Order(
+                Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2))));
+
+        assertThat(said).contains("the other shares do not advance, so this one copies their 2 ranges");
+        assertThat(scene.parts("one")).hasSizeGreaterThan(4);
+        assertRestoresAll();
+    }
+
+    @Test
+    void storeOfAnOlderReleaseIsReadInOneRange() {
+        scene.keys.refuseLists(query -> query.matches(".*(segment|allReplicas).*"), "unknown query parameter");
+
+        scene.backup().warns("runs an older release");
+
+        assertRestoresAll();
+    }
+
+    @Test
+    void keepDeletesOnlyOlderBackupsOfThisStoreAndOwner() throws IOException {
+        scene.keys.as("cart", "predecessor");
+        scene.backup("--name", "foreign");
+        scene.keys.as("cart", "first");
+        scene.backup("--name", "of-a-copy", "--owner", "copy");
+        scene.backup("--name", "one");
+        scene.backup("--name", "two");
+        Path notes = Files.writeString(scene.place.resolve("one/notes.txt"), "mine");
+
+        assertThat(scene.backup("--name", "three", "--keep", "2").out()).endsWith("deleted the older backup one\n");
+
+        assertThat(scene.listed())
+                .containsExactly("foreign complete", "of-a-copy complete", "two complete", "three complete");
+        assertThat(scene.place.resolve("one").toFile().list())
+                .containsExactly(notes.getFileName().toString());
+    }
+
+    @Test
+    void failedBackupDeletesNothing() throws IOException {
+        scene.backup("--name", "one");
+        scene.keys.refuseLists(query -> query.contains("segment=3/4"), "no quorum");
+
+        scene.backup("--name", "two", "--keep", "1").isError(1).says("the backup two is incomplete", "no quorum");
+
+        assertThat(scene.listed()).containsExactly("one complete", "two incomplete");
+    }
+
+    @Test
+    void backupIsNeverWrittenOverAnother() {
+        scene.backup("--name", "one");
+        scene.backup("--name", "half", "--share", "0/2");
+
+        scene.backup("--name", "one").isError(1).says("exists already; choose another --name");
+        Called.with(scene.store.called(
+                        "backup", "--to", scene.place.resolve("one").toString()))
+                .isError(1)
+                .says("is itself a backup");
+        scene.emptyStore();
+        scene.backup("--name", "half").isError(1).says("is not of this store");
+    }
+
+    @Test
+    void placeThatCannotBeWrittenIsNamed() throws IOException {
+        Files.writeString(scene.place, "a file");
+
+        scene.backup().isError(1).says(scene.place + " is not a directory");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            backup --to x --keep 0                 | at least 1
+            backup --to x --name ../x              | the name of a backup
+            backup --to x --share 0/2              | --share needs --name
+            backup --to x --name a --share 2/2     | an index from 0
+            backup --to x --list --keep 1          | --list writes no backup
+            backup --to gs://bucket/x              | s3://BUCKET/PATH or in a directory
+            backup --to s3:/bucket                 | s3://BUCKET/PATH or in a directory
+            restore --from x --before yesterday    | a time with its zone
+            restore --from x --share 0/2           | --share needs --name or --before
+            restore --from x --verify --replace    | --verify writes nothing
+            """)
+    void wrongUsageIsRefusedBeforeAnyWork(String line, String reason) {
+        Called.with(line.split(" ", -1)).isError(2).says(reason);
+    }
+
+    private void assertRestoresAll() {
+        MemoryKeys other = scene.emptyStore();
+        assertThat(scene.restore().out()).endsWith("20 keys written\n");
+        assertThat(other.values()).isEqualTo(scene.keys.values());
+    }
+
+    private JsonNode anyCheckpoint(String backup) throws IOException {
+        try (Stream<Path> files = Files.list(scene.place.resolve(backup))) {
+            Path file = files.filter(each -> each.getFileName().toString().matches("checkpoint.*json"))
+                    .findAny()
+                    .orElseThrow();
+            return new ObjectMapper().readTree(file.toFile());
+        }
+    }
+
+    /** Runs a backup with short limits, and returns its warnings. */
+    private List<String> run(Backup.Order order) throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Messages messages = new Messages() {
+            @Override
+            public void say(String line) {}
+
+            @Override
+            public void warn(String text) {
+                warnings.add(text);
+            }
+
+            @Override
+            public void progress(String line) {}
+        };
+        ClientConfig config = new ClientConfig(
+                List.of(Address.parse(scene.store.url())),
+                Optional.of(Files.readString(scene.store.ca())),
+                Duration.ofSeconds(5),
+                8,
+                false);
+        try (StatorClient client = StatorClient.open(config);
+                Destination destination = Destination.of(scene.place.toString())) {
+            new Backup(Source.of(client), destination, order, PAGE_A_PART, messages).run();
+        }
+        return warnings;
+    }
+}
