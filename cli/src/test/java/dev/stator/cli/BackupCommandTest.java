@@ -66,6 +66,20 @@ class BackupCommandTest {
     }
 
     @Test
+    void pagesAfterLargeValuesAskForFewerKeys() {
+        MemoryKeys large = scene.emptyStore();
+        List.of("a", "e", "i").forEach(key -> large.with(key, "x".repeat(75_000)));
+
+        scene.backup();
+
+        assertThat(large.takeLists())
+                .filteredOn(list -> list.contains("after="))
+                .singleElement()
+                .asString()
+                .endsWith("&limit=10");
+    }
+
+    @Test
     void emptyStoreHasACompleteBackup() {
         scene.emptyStore();
 

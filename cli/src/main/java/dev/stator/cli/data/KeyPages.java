@@ -30,9 +30,18 @@ public final class KeyPages {
     /** After a longer page, which has a large key, the next one is not fetched ahead. */
     private static final int AHEAD_BYTES_MAX = 4 << 20;
 
+    /**
+     * Replicas that send no values read as many keys as the limit names, however few fit into the page. So the limit
+     * follows the size of the last page's keys, and asks for about this many bytes.
+     */
+    private static final long PAGE_BYTES = 1 << 20;
+
+    private static final int LIMIT_DEFAULT = 1_000;
+
     private final StatorClient client;
     private final String path;
     private String after;
+    private long limit = LIMIT_DEFAULT;
     private boolean isEnd;
     private Optional<CompletableFuture<StatorClient.Fetched>> ahead;
 
@@ -137,6 +146,7 @@ public final class KeyPages {
             return new Page(body, body.length, body.length == 0 ? 0 : lines + 1);
         }
         after = JSON.readTree(body, last, body.length - last).path("after").asText();
+        limit = lines == 0 ? limit : Math.max(1, PAGE_BYTES * lines / last);
         ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath()));
         return new Page(body, last, lines);
     }
@@ -147,7 +157,9 @@ public final class KeyPages {
     }
 
     private String nextPath() {
-        return after.isEmpty() ? path : path + "&after=" + encoded(after);
+        return path
+                + (after.isEmpty() ? "" : "&after=" + encoded(after))
+                + (limit < LIMIT_DEFAULT ? "&limit=" + limit : "");
     }
 
     /**

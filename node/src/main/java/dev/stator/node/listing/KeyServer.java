@@ -139,7 +139,9 @@ final class KeyServer {
         if (request.prefix().isPresent()) {
             storage.scanPrefix(span, request.prefix().get(), answer.reached(), SCAN, scanned);
         } else {
-            storage.scan(Table.RECORDS, span, answer.reached(), SCAN, scanned);
+            int entries = Math.min(SCAN.entriesMax(), answer.recordsMissing());
+            storage.scan(
+                    Table.RECORDS, span, answer.reached(), new Storage.PageLimit(entries, SCAN.bytesMax()), scanned);
         }
     }
 }

@@ -45,6 +45,11 @@ final class KeysAnswer {
         return scanned > 0 || isAtEnd;
     }
 
+    /** How many more records complete the answer: those that it takes, and one that shows whether more follow. */
+    int recordsMissing() {
+        return request.recordsMax() - records.size() + 1;
+    }
+
     /** Adds the next records. */
     boolean isCompleteWith(Storage.Scan.Page page) {
         for (Storage.Entry entry : page.entries()) {
