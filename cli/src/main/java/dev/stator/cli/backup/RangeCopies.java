@@ -60,7 +60,9 @@ final class RangeCopies {
 
     /** Copies what the checkpoints of these ranges lack. */
     void copy(List<Integer> wanted) throws IOException, InterruptedException {
-        Parallel.forEach(unfinished(wanted), RANGES_AT_ONCE, range -> {
+        long pagesInHalfOfHeap = Runtime.getRuntime().maxMemory() / 2 / source.pageBytesMax();
+        int threads = (int) Math.max(1, Math.min(RANGES_AT_ONCE, pagesInHalfOfHeap));
+        Parallel.forEach(unfinished(wanted), threads, range -> {
             try {
                 copy(range, () -> 1 - unfinished(wanted).size() / (double) wanted.size());
             } catch (ListingFailed e) {

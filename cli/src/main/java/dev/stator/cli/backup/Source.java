@@ -14,9 +14,11 @@ import java.io.InterruptedIOException;
  * A store that is backed up.
  *
  * @param ranges into how many ranges it divides its lists; 1 if it runs a release without segments
+ * @param valueBytesMax its limit for one value
  */
-public record Source(StatorClient client, String name, String clusterId, int ranges) {
+public record Source(StatorClient client, String name, String clusterId, int ranges, long valueBytesMax) {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long SIBLING_BYTES_MIN = 16 << 20;
 
     /** Asks the store what it is. */
     public static Source of(StatorClient client) throws IOException {
@@ -25,7 +27,11 @@ public record Source(StatorClient client, String name, String clusterId, int ran
         int ranges =
                 Math.min(Backup.RANGES_MAX, store.at("/settings/partitions").asInt(1));
         return new Source(
-                client, store.path("name").asText(), store.path("clusterId").asText(), hasSegments ? ranges : 1);
+                client,
+                store.path("name").asText(),
+                store.path("clusterId").asText(),
+                hasSegments ? ranges : 1,
+                store.at("/settings/limits/maxValueBytes").asLong());
     }
 
     /** Asks a store for its name. */
@@ -50,6 +56,11 @@ public record Source(StatorClient client, String name, String clusterId, int ran
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }
+    }
+
+    /** A page may be one key in base64. A store takes one more value while the siblings are below their limit. */
+    long pageBytesMax() {
+        return (Math.max(4 * valueBytesMax, SIBLING_BYTES_MIN) + valueBytesMax) * 4 / 3;
     }
 
     /** @param after the cursor of a checkpoint; empty at the start of the range */

@@ -96,6 +96,12 @@ final class Batch {
         return mistaken + done.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Waits until a small key would be taken at once, so that the caller reads no key beside a very large one. */
+    void awaitRoom() throws InterruptedException {
+        room.acquire(SHARE_BYTES);
+        room.release(SHARE_BYTES);
+    }
+
     /** Waits for all pending keys. */
     BatchReport end() throws InterruptedException {
         room.acquire(BYTES_AT_ONCE);

@@ -72,6 +72,7 @@ public final class Import {
      */
     public boolean add(ExportFile file, int keysMax) throws IOException, InterruptedException {
         for (int i = 0; i < keysMax && !file.isEnd(); i++) {
+            batch.awaitRoom();
             Optional<Line.Entry> entry = file.next();
             if (entry.isPresent()) {
                 add(Shown.quoted(KeyNames.of(entry.get().key())), entry.get());
