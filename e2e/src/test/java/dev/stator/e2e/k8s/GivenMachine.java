@@ -48,6 +48,15 @@ final class GivenMachine implements Machine {
     }
 
     @Override
+    public void copy(Path file) {
+        try {
+            Files.copy(file, directory.resolve(file.getFileName()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
     public String kubeConfig() {
         try {
             return Files.readString(kubeConfig);

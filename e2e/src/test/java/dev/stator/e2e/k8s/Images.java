@@ -15,8 +15,7 @@ import java.util.List;
 final class Images {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final int BUILD_SECONDS_MAX = 900;
-    private static final String BUILD =
-            "./mvnw -q -B -ntp package -Pimages -Dmaven.test.skip=true -pl node,operator -am";
+    private static final String BUILD = "./mvnw -q -B -ntp package -Pimages -Dmaven.test.skip=true -am -pl ";
 
     private Images() {}
 
@@ -28,10 +27,23 @@ final class Images {
     static List<Path> built(Path root) {
         List<Path> images = List.of(
                 root.resolve("node/target/stator-node.tar"), root.resolve("operator/target/stator-operator.tar"));
-        if (!images.stream().allMatch(Images::isNewerThanItsJar)) {
-            new Shell(root).run(List.of("sh", "-c", BUILD), BUILD_SECONDS_MAX).orFail();
-        }
+        build(root, "node,operator", images);
         return images;
+    }
+
+    /** Returns the image of the command, which only backups and restores need. */
+    static Path command() {
+        Path image = ROOT.resolve("cli/target/stator-cli.tar");
+        build(ROOT, "cli", List.of(image));
+        return image;
+    }
+
+    private static void build(Path root, String modules, List<Path> images) {
+        if (!images.stream().allMatch(Images::isNewerThanItsJar)) {
+            new Shell(root)
+                    .run(List.of("sh", "-c", BUILD + modules), BUILD_SECONDS_MAX)
+                    .orFail();
+        }
     }
 
     private static boolean isNewerThanItsJar(Path image) {

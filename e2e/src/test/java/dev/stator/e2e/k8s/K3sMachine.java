@@ -62,6 +62,11 @@ final class K3sMachine implements Machine {
     }
 
     @Override
+    public void copy(Path file) {
+        container.copyFileToContainer(MountableFile.forHostPath(file), DIRECTORY + file.getFileName());
+    }
+
+    @Override
     public String kubeConfig() {
         return container.getKubeConfigYaml();
     }
@@ -69,7 +74,7 @@ final class K3sMachine implements Machine {
     @Override
     public void load(Path image) {
         String file = DIRECTORY + image.getFileName();
-        container.copyFileToContainer(MountableFile.forHostPath(image), file);
+        copy(image);
         run(List.of("ctr", "-n", "k8s.io", "images", "import", file)).orFail();
         run(List.of("rm", file)).orFail();
     }

@@ -37,8 +37,9 @@ final class Kubectl {
     }
 
     /** Runs a shell script whose {@code kubectl} is in this namespace; fails the test if a command fails. */
-    void script(String script) {
-        machine.run(List.of("sh", "-ec", "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n" + script))
+    String script(String script) {
+        return machine.run(
+                        List.of("sh", "-ec", "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n" + script))
                 .orFail();
     }
 

@@ -63,10 +63,15 @@ final class Load {
         Awaitility.await(puts + " more puts").atMost(Duration.ofMinutes(2)).until(() -> count("put") >= target);
     }
 
+    /** Returns the puts that have ended so far. */
+    Result soFar() {
+        return new Result(count("put"), count("retried"), count("failed"));
+    }
+
     Result stop() {
         client.exec("touch", "/tmp/" + name + ".stop").orFail();
         Awaitility.await("the last put").atMost(Duration.ofMinutes(1)).until(() -> lines().contains("stopped"));
-        Result result = new Result(count("put"), count("retried"), count("failed"));
+        Result result = soFar();
         if (result.retried() > 0) {
             lines().stream().filter(line -> line.startsWith("again")).forEach(System.out::println);
         }

@@ -10,6 +10,9 @@ interface Machine extends AutoCloseable {
     /** Copies a file into the working directory of commands. */
     void write(String name, String text);
 
+    /** Does the same with a file of this machine, which keeps its name. */
+    void copy(Path file);
+
     /** Returns the kubeconfig that reaches the cluster from this machine. */
     String kubeConfig();
 

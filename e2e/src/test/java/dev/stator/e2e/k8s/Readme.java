@@ -5,12 +5,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The manifests and commands in the README's section on Kubernetes, and the recipes of the manual. */
 final class Readme {
     private static final Path FILE = Path.of("..", "README.md");
     private static final Path CLIENT = Path.of("..", "docs", "examples", "client.yaml");
     private static final Path MANUAL = Path.of("..", "docs", "OPERATIONS.md");
+    private static final Path BACKUPS = Path.of("..", "docs", "BACKUP-KUBERNETES.md");
     private static final String HEADING = "## Kubernetes";
 
     private Readme() {}
@@ -37,6 +39,17 @@ final class Readme {
     /** Returns the first script under a heading of the manual. */
     static String recipe(String heading) {
         return block(MANUAL, "## " + heading, "bash");
+    }
+
+    /** Returns the scripts and examples under a heading of the page on backups, in order. */
+    static List<String> ofBackups(String heading) {
+        String text = read(BACKUPS);
+        String section = text.substring(text.indexOf("## " + heading + "\n")).split("\n## ", -1)[0];
+        return Pattern.compile("(?s)```\\w+\n(.*?)```")
+                .matcher(section)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
     }
 
     private static String read(Path file) {

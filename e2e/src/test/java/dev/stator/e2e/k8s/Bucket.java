@@ -1,0 +1,104 @@
+package dev.stator.e2e.k8s;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** The bucket {@code backups} of a SeaweedFS in a namespace of its own. The pod gets {@code weed} from the PATH. */
+final class Bucket {
+    static final String NAMESPACE = "objects";
+    static final String SECRET_KEY = "secret-of-the-test";
+
+    private static final String FILES = "http://127.0.0.1:8888/buckets/backups/";
+    private static final String SERVER = """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: s3}
+            spec: {selector: {app: s3}, ports: [{port: 8333}]}
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: s3, labels: {app: s3}}
+            spec:
+              automountServiceAccountToken: false
+              enableServiceLinks: false # weed would read S3_PORT as an option
+              terminationGracePeriodSeconds: 0
+              securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+              containers:
+              - name: weed
+                image: %s
+                command: [sh, -ec]
+                args:
+                - |
+                  until [ -x /tmp/weed ]; do sleep 0.2; done
+                  exec /tmp/weed server -dir=/tmp -ip=127.0.0.1 -master.telemetry=false -master.peers=none \\
+                    -master.volumeSizeLimitMB=64 -volume.max=20 -s3 -s3.ip.bind=0.0.0.0 -s3.port.iceberg=0
+                env:
+                - {name: AWS_ACCESS_KEY_ID, value: tester}
+                - {name: AWS_SECRET_ACCESS_KEY, value: %s}
+                - {name: AWS_EC2_METADATA_DISABLED, value: "true"}
+                securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+                volumeMounts: [{name: tmp, mountPath: /tmp}]
+              volumes: [{name: tmp, emptyDir: {}}]
+            """;
+
+    private final Kubectl kubectl;
+
+    private Bucket(Kubectl kubectl) {
+        this.kubectl = kubectl;
+    }
+
+    static Bucket start(Installation installed) {
+        Kubectl kubectl = installed.openNamespace(NAMESPACE);
+        kubectl.run("wait", "serviceaccount/default", "--for=create", "--timeout=60s");
+        kubectl.apply(SERVER.formatted(installed.clientImage(), SECRET_KEY));
+        installed.machine().copy(program());
+        kubectl.script("""
+                kubectl wait pod/s3 --for=condition=Ready --timeout=120s
+                kubectl exec -i s3 -- sh -c 'cat > /tmp/weed && chmod +x /tmp/weed' < weed
+                rm weed
+                """);
+        Bucket bucket = new Bucket(kubectl);
+        Awaitility.await("the bucket")
+                .atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> bucket.run("curl -sS http://127.0.0.1:8333/ && curl -fsS -X POST " + FILES));
+        return bucket;
+    }
+
+    /** Returns the commands that set the variables of the manual. */
+    String variables(String secretKey) {
+        return """
+                AWS_ACCESS_KEY_ID=tester AWS_SECRET_ACCESS_KEY=%s AWS_REGION=us-east-1
+                AWS_ENDPOINT_URL=http://s3.%s.svc:8333
+                """.formatted(secretKey, NAMESPACE);
+    }
+
+    /** Cuts a part of the backup in this folder short, and returns the name of the part. */
+    String cutPartShort(String folder) {
+        String part = run("curl -fsS " + FILES + folder + "/manifest.json | grep -o 'part-[^\"]*zst' | head -n 1")
+                .strip();
+        run("curl -fsS -o /tmp/whole " + FILES + folder + "/" + part + " && head -c 20 /tmp/whole > /tmp/short");
+        run("curl -fsS -T /tmp/short " + FILES + folder + "/" + part);
+        return part;
+    }
+
+    /** Undoes {@link #cutPartShort}. */
+    void repair(String folder, String part) {
+        run("curl -fsS -T /tmp/whole " + FILES + folder + "/" + part);
+    }
+
+    private String run(String script) {
+        return kubectl.run("exec", "s3", "--", "sh", "-ec", script);
+    }
+
+    private static Path program() {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                .map(folder -> Path.of(folder, "weed"))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no weed on the PATH: .ci/run shows how to install SeaweedFS"));
+    }
+}
