@@ -100,15 +100,27 @@ final class BackupCommand extends Subcommand {
             throw new Misuse("--json needs --list");
         } else if (keep != null && keep < 1) {
             throw new Misuse("--keep must be at least 1, not " + keep);
+        } else if (owner != null && owner.isBlank()) {
+            throw new Misuse("--owner is empty");
         } else if (share != null && name == null) {
             throw new Misuse("--share needs --name, so that all processes write the same backup");
         }
         try {
             return new Backup.Order(
-                    Optional.ofNullable(name).map(Header::requireName),
+                    name(name),
                     Optional.ofNullable(owner),
                     keep == null ? OptionalInt.empty() : OptionalInt.of(keep),
                     Optional.ofNullable(share).map(Share::parse));
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
+        }
+    }
+
+    /** A shell adds a slash when it completes the name of a folder. */
+    static Optional<String> name(@Nullable String text) throws Misuse {
+        try {
+            return Optional.ofNullable(text)
+                    .map(given -> Header.requireName(given.strip().replaceFirst("/+$", "")));
         } catch (IllegalArgumentException e) {
             throw Misuse.because(e);
         }

@@ -22,11 +22,14 @@ final class BackupList {
             backups.forEach(
                     backup -> terminal.out().println(Shown.json(json(backup).toString())));
         } else {
-            Table table = new Table("NAME", "STORE", "BEGAN", "KEYS", "SIZE", "STATE");
+            Table table = new Table("NAME", "STORE", "CLUSTER-ID", "BEGAN", "KEYS", "SIZE", "STATE");
             for (Summary backup : backups) {
                 table.row(
                         Shown.all(backup.name()),
                         Shown.all(backup.header().map(Header::store).orElse("-")),
+                        Shown.all(backup.header()
+                                .map(header -> header.clusterId().split("-", 2)[0])
+                                .orElse("-")),
                         backup.header()
                                 .map(header -> Counts.time(header.began()))
                                 .orElse("-"),
@@ -44,6 +47,7 @@ final class BackupList {
     private static ObjectNode json(Summary backup) {
         ObjectNode line = JSON.createObjectNode().put("name", backup.name()).put("state", state(backup));
         backup.header().ifPresent(header -> line.put("store", header.store())
+                .put("clusterId", header.clusterId())
                 .put("owner", header.owner())
                 .put("began", header.began().toString()));
         backup.contents().ifPresent(all -> line.put("ended", all.ended().toString())

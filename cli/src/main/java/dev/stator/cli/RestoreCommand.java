@@ -2,7 +2,6 @@ package dev.stator.cli;
 
 import dev.stator.cli.backup.Choice;
 import dev.stator.cli.backup.Destination;
-import dev.stator.cli.backup.Header;
 import dev.stator.cli.backup.Restore;
 import dev.stator.cli.backup.Share;
 import dev.stator.cli.backup.Source;
@@ -82,18 +81,25 @@ final class RestoreCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
+        Optional<String> named = BackupCommand.name(name);
         Optional<Instant> limit = before();
         Restore.Order order = order();
         JobMessages messages = new JobMessages(terminal());
         try (Destination destination = BackupCommand.destination(place)) {
             if (verifies) {
-                Choice choice = new Choice(Optional.ofNullable(name), limit, Optional.empty());
+                Choice choice = new Choice(named, limit, Optional.empty());
                 verify(Restore.of(destination, choice, order, messages), messages);
                 return 0;
             }
             try (StatorClient client = StoreOption.open(store.config())) {
-                Choice choice = new Choice(Optional.ofNullable(name), limit, Optional.of(Source.nameOf(client)));
-                write(Restore.of(destination, choice, order, messages), client, messages);
+                Source.Target target = Source.Target.of(client);
+                Restore restore =
+                        Restore.of(destination, new Choice(named, limit, Optional.of(target.name())), order, messages);
+                write(restore, client, messages);
+                if (!target.keepsSiblings() && restore.keysWithSiblings() > 0) {
+                    messages.warn("the store has LastWriteWins, so it keeps only the newest sibling of "
+                            + Keys.counted(restore.keysWithSiblings()));
+                }
             }
             return 0;
         } catch (IOException e) {
@@ -122,8 +128,9 @@ final class RestoreCommand extends Subcommand {
             Keys.of(prefix);
         }
         try {
-            Optional.ofNullable(name).ifPresent(Header::requireName);
-            return new Restore.Order(prefix, share == null ? Share.ALL : Share.parse(share), skipsDamaged || verifies);
+
+            return new Restore.Order(
+                    prefix, share == null ? Share.ALL : Share.parse(share), skipsDamaged || verifies, skipsDamaged);
         } catch (IllegalArgumentException e) {
             throw Misuse.because(e);
         }

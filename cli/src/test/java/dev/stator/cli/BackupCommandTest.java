@@ -175,6 +175,30 @@ class BackupCommandTest {
     }
 
     @Test
+    void backupWithoutWNodesWarnsAndDeletesNothing() throws IOException {
+        String ring =
+                "{\"w\":%d,\"members\":[{\"name\":\"a\",\"reachable\":true},{\"name\":\"b\",\"reachable\":false}]}";
+        scene.keys.hasRing(ring.formatted(2));
+        assertThat(scene.backup("--name", "one").err()).isEmpty();
+        scene.keys.hasRing(ring.formatted(1));
+
+        scene.backup("--name", "two", "--keep", "1").warns("unreachable (b) and W is 1");
+
+        assertThat(scene.listed()).containsExactly("one complete", "two complete");
+    }
+
+    @Test
+    void keepDeletesNothingThroughASymbolicLink() throws IOException {
+        scene.backup("--name", "one");
+        Path moved = Files.move(scene.place.resolve("one"), directory.resolve("one"));
+        Files.createSymbolicLink(scene.place.resolve("one"), moved);
+
+        assertThat(scene.backup("--keep", "1").out()).contains("is complete").doesNotContain("deleted");
+
+        assertThat(moved.resolve("manifest.json")).exists();
+    }
+
+    @Test
     void failedBackupDeletesNothing() throws IOException {
         scene.backup("--name", "one");
         scene.keys.refuseLists(query -> query.contains("segment=3/4"), "no quorum");
@@ -209,7 +233,8 @@ class BackupCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             backup --to x --keep 0                 | at least 1
             backup --to x --name ../x              | the name of a backup
-            backup --to x --share 0/2              | --share needs --name
+            backup --to x --owner=                 | --owner is empty
+            backup --to x --share 0/2               | --share needs --name
             backup --to x --name a --share 2/2     | an index from 0
             backup --to x --list --keep 1          | --list writes no backup
             backup --to gs://bucket/x              | s3://BUCKET/PATH or in a directory

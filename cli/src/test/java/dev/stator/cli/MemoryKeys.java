@@ -47,6 +47,8 @@ final class MemoryKeys implements HttpHandler {
     private final List<String> lists = new ArrayList<>();
     private Predicate<String> isRefused = query -> false;
     private String listRefusal = "";
+    private String ring = "";
+    private String conflictResolution = "Siblings";
     private String name = "cart";
     private String clusterId = "first";
     private int writes;
@@ -58,6 +60,15 @@ final class MemoryKeys implements HttpHandler {
         name = newName;
         clusterId = newClusterId;
         return this;
+    }
+
+    /** Describes the ring with this JSON. */
+    synchronized void hasRing(String json) {
+        ring = json;
+    }
+
+    synchronized void hasConflictResolution(String mode) {
+        conflictResolution = mode;
     }
 
     /** Refuses the lists with these queries. */
@@ -131,8 +142,16 @@ final class MemoryKeys implements HttpHandler {
         byte[] body = exchange.getRequestBody().readAllBytes();
         String path = exchange.getRequestURI().toString().replace("/v1/keys?key=", "/v1/keys/");
         if (path.equals("/v1/store")) {
-            Object store = Map.of("name", name, "clusterId", clusterId, "settings", Map.of("partitions", 4));
+            Object store = Map.of(
+                    "name",
+                    name,
+                    "clusterId",
+                    clusterId,
+                    "settings",
+                    Map.of("partitions", 4, "conflictResolution", conflictResolution));
             answer(exchange, 200, "application/json", JSON.writeValueAsBytes(store));
+        } else if (path.equals("/v1/ring") && !ring.isEmpty()) {
+            answer(exchange, 200, "application/json", ring.getBytes(StandardCharsets.UTF_8));
         } else if (path.startsWith("/v1/keys?") && isRefused.test(path)) {
             problem(exchange, 400, "{\"detail\":\"" + listRefusal + "\"}");
         } else if (path.startsWith("/v1/keys?")) {

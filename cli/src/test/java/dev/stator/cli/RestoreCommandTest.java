@@ -64,6 +64,27 @@ class RestoreCommandTest {
     }
 
     @Test
+    void emptyBackupOfAStoreThatWasCreatedAnewIsRestoredOnlyByItsName() {
+        scene.backup("--name", "full");
+        scene.store.servedBy(new MemoryKeys().as("cart", "anew"));
+        scene.backup("--name", "empty");
+
+        scene.restore().isError(1).says("the newest backup empty has 0 keys, but full of an earlier store");
+        assertThat(scene.restore("--name", "full/").out()).endsWith("20 keys written\n");
+        scene.backup("--name", "filled");
+        assertThat(scene.restore().out()).startsWith("restoring filled");
+    }
+
+    @Test
+    void siblingsThatAStoreCannotKeepAreCounted() {
+        scene.keys.with("key/1", "sibling");
+        scene.backup();
+        scene.emptyStore().hasConflictResolution("LastWriteWins");
+
+        scene.restore().warns("only the newest sibling of 1 key");
+    }
+
+    @Test
     void prefixAndSharesLimitWhatIsWritten() {
         scene.backup("--name", "one");
 

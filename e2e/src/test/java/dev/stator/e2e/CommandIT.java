@@ -213,7 +213,7 @@ class CommandIT {
         Path monitoring = Path.of("..", "charts", "stator", "monitoring");
         Set<String> asked = new TreeSet<>(metrics(Files.readString(monitoring.resolve("rules.yaml"))));
         asked.addAll(metrics(Files.readString(monitoring.resolve("dashboard.json"))));
-        asked.remove("stator_store_unavailable"); // the operator exports it
+        asked.removeAll(Set.of("stator_store_unavailable", "stator_backup_due_seconds")); // the operator exports them
         assertThat(asked).hasSizeGreaterThan(10);
 
         String told = cluster.bash("curl -fsS -m 5 " + cluster.node(0).admin() + "/metrics")

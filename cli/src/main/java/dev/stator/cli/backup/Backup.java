@@ -2,6 +2,7 @@ package dev.stator.cli.backup;
 
 import dev.stator.cli.data.Shown;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -87,6 +88,7 @@ public final class Backup {
                 source.ranges());
         BackupFolder folder = order.name().isPresent() ? new BackupFolder(destination, newName) : unnamed(fresh);
         Header header = begin(folder, fresh);
+        Optional<String> absence = source.absentWriteQuorum();
         boolean isComplete;
         try {
             isComplete = complete(folder, header);
@@ -97,7 +99,14 @@ public final class Backup {
                     e);
         }
         if (isComplete) {
-            tidy(folder, header);
+            deleteCheckpoints(folder);
+            Optional<String> gap = absence.isPresent() ? absence : source.absentWriteQuorum();
+            if (gap.isPresent()) {
+                messages.warn(gap.get() + ", so the backup lacks any write that only they have"
+                        + (order.keep().isPresent() ? "; --keep deletes nothing this time" : ""));
+            } else if (order.keep().isPresent()) {
+                deleteOlder(folder, header, order.keep().getAsInt());
+            }
         }
     }
 
@@ -118,17 +127,15 @@ public final class Backup {
             }
             return header;
         }
-        Summary earlier = found.get();
-        Optional<Header> header = earlier.header().filter(fresh::hasOwnerOf);
-        if (header.isEmpty()
-                || earlier.damage().isPresent()
-                || earlier.contents().isPresent() && order.share().isEmpty()) {
-            throw new IOException("the backup " + folder.shown() + " exists already"
-                    + (header.isEmpty() ? ", and is not of this store" : "") + "; choose another --name");
+        Optional<String> reason = Retention.reasonAgainstContinuing(
+                found.get(), fresh, order.share().isPresent());
+        if (reason.isPresent()) {
+            throw new IOException("the backup " + folder.shown() + " " + reason.get() + "; choose another --name");
         }
-        messages.say("continuing " + folder.shown() + ", which began at "
-                + Counts.time(header.get().began()) + (order.name().isEmpty() ? "; --name begins a new backup" : ""));
-        return header.get();
+        Header header = found.get().header().orElseThrow();
+        messages.say("continuing " + folder.shown() + ", which began at " + Counts.time(header.began())
+                + (order.name().isEmpty() ? "; --name begins a new backup" : ""));
+        return header;
     }
 
     /** Returns false if the backup is left to the last share. */
@@ -143,19 +150,35 @@ public final class Backup {
             if (keysBefore > 0) {
                 messages.say("an earlier run has copied " + Counts.of(keysBefore, "key"));
             }
-            copies.copy(share.of(all));
+            copy(copies, share.of(all), folder);
             if (!share.isLast()) {
                 messages.say("share " + share + " has copied "
                         + Counts.of(Manifest.sum(copies.parts(all), Part::keys), "key")
                         + "; the last share completes the backup");
                 return false;
             }
-            awaitOthers(copies, all);
-            manifest = Optional.of(writeManifest(folder, header, copies.parts(all)));
+            manifest = folder.manifest();
+            if (manifest.isEmpty()) {
+                awaitOthers(copies, all);
+                manifest = Optional.of(writeManifest(folder, header, copies.parts(all)));
+            }
         }
         messages.say("the backup " + folder.name() + " is complete: "
                 + Counts.of(manifest.get().contents()));
         return share.isLast();
+    }
+
+    /** Another process that completes the same backup deletes the drafts of this one. */
+    private static void copy(RangeCopies copies, List<Integer> ranges, BackupFolder folder)
+            throws IOException, InterruptedException {
+        try {
+            copies.copy(ranges);
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof NoSuchFileException)
+                    || folder.manifest().isEmpty()) {
+                throw e;
+            }
+        }
     }
 
     private void awaitOthers(RangeCopies copies, List<Integer> all) throws IOException, InterruptedException {
@@ -186,18 +209,17 @@ public final class Backup {
         return manifest;
     }
 
-    private void tidy(BackupFolder folder, Header header) throws IOException, InterruptedException {
+    private void deleteCheckpoints(BackupFolder folder) throws InterruptedException {
         try {
             folder.deleteCheckpoints();
         } catch (IOException e) { // credentials may lack the right to delete on purpose
             messages.warn("the checkpoints stay in the backup: " + e.getMessage());
         }
-        if (order.keep().isEmpty()) {
-            return;
-        }
+    }
+
+    private void deleteOlder(BackupFolder folder, Header header, int keep) throws IOException, InterruptedException {
         try {
-            for (String name :
-                    Retention.unwanted(list(destination), header, order.keep().getAsInt(), Instant.now())) {
+            for (String name : Retention.unwanted(list(destination), header, keep, Instant.now())) {
                 new BackupFolder(destination, name).delete();
                 messages.say("deleted the older backup " + Shown.all(name));
             }

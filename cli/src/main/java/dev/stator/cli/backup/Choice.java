@@ -37,7 +37,28 @@ public record Choice(Optional<String> name, Optional<Instant> before, Optional<S
                                     + before.map(time -> " that ended before " + time)
                                             .orElse("") + "; 'stator backup --list' shows what is there");
         }
-        return ended.get(ended.size() - 1);
+        Summary newest = ended.get(ended.size() - 1);
+        requireNoFullerPredecessor(newest, ended);
+        return newest;
+    }
+
+    /** A store that is created anew after a disaster may back itself up while it is still empty. */
+    private static void requireNoFullerPredecessor(Summary newest, List<Summary> ended) throws IOException {
+        Optional<Summary> predecessor = ended.stream()
+                .filter(each -> !each.header()
+                        .map(Header::clusterId)
+                        .equals(newest.header().map(Header::clusterId)))
+                .max(Summary.OLDEST_FIRST);
+        if (newest.contents().isPresent() && predecessor.isPresent() && 10 * keys(newest) < keys(predecessor.get())) {
+            throw new IOException(
+                    "the newest backup " + Shown.all(newest.name()) + " has " + Counts.of(keys(newest), "key")
+                            + ", but " + Shown.all(predecessor.get().name()) + " of an earlier store of that name has "
+                            + Counts.of(keys(predecessor.get()), "key") + "; name the one that you want");
+        }
+    }
+
+    private static long keys(Summary backup) {
+        return backup.contents().map(Summary.Contents::keys).orElse(0L);
     }
 
     private List<Summary> ofOneStore(List<Summary> all, String place) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -29,10 +30,11 @@ final class DirectoryDestination implements Destination {
         this.root = root;
     }
 
+    /** Leaves symbolic links out, so that no backup is deleted through one. */
     @Override
     public List<String> folders() throws IOException {
         return entries("").stream()
-                .filter(entry -> Files.isDirectory(entry) && !entry.endsWith("lost+found"))
+                .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !entry.endsWith("lost+found"))
                 .map(entry -> entry.getFileName().toString())
                 .toList();
     }

@@ -37,8 +37,9 @@ public final class Restore {
      *
      * @param prefix of the wanted keys; empty for all
      * @param skipsDamaged whether the other parts are read if some are damaged
+     * @param skipsUnreadable whether a part that the destination does not hand out counts as damaged
      */
-    public record Order(String prefix, Share share, boolean skipsDamaged) {}
+    public record Order(String prefix, Share share, boolean skipsDamaged, boolean skipsUnreadable) {}
 
     private final BackupFolder folder;
     private final Manifest manifest;
@@ -49,6 +50,7 @@ public final class Restore {
     private final Lock turn = new ReentrantLock(true);
     private final AtomicLong keysRead = new AtomicLong();
     private final AtomicLong keysWanted = new AtomicLong();
+    private final AtomicLong keysWithSiblings = new AtomicLong();
     private final Map<Part, String> damaged = new ConcurrentSkipListMap<>(Comparator.comparing(Part::file));
 
     private Restore(BackupFolder folder, Manifest manifest, Order order, Messages messages) {
@@ -107,6 +109,11 @@ public final class Restore {
         return keysWanted.get();
     }
 
+    /** Returns how many of the wanted keys have several versions. */
+    public long keysWithSiblings() {
+        return keysWithSiblings.get();
+    }
+
     /** Begins to write the keys. It returns when all are under way, or the import has stopped. */
     public void writeTo(Import store) throws IOException, InterruptedException {
         read(store::isStopped, file -> store.add(file, KEYS_PER_TURN));
@@ -140,17 +147,25 @@ public final class Restore {
             if (isStopped.getAsBoolean()) {
                 return;
             }
-            try (FileChannel channel = folder.open(part.file()).orElseThrow(() -> new DamagedFile(part.missing()))) {
+            try (FileChannel channel = open(part)) {
                 requireChecksum(channel, part);
                 read(channel, part, isStopped, keys, total);
             } catch (DamagedFile e) {
-                if (!order.skipsDamaged()) {
+                if (!order.skipsDamaged() || Thread.currentThread().isInterrupted()) {
                     throw damage(folder, String.valueOf(e.getMessage()), true);
                 }
                 damaged.put(part, String.valueOf(e.getMessage()));
                 messages.warn(String.valueOf(e.getMessage()));
             }
         });
+    }
+
+    private FileChannel open(Part part) throws IOException {
+        try {
+            return folder.open(part.file()).orElseThrow(() -> new DamagedFile(part.missing()));
+        } catch (IOException e) {
+            throw order.skipsUnreadable() ? new DamagedFile(String.valueOf(e.getMessage()), e) : e;
+        }
     }
 
     private static void requireChecksum(FileChannel channel, Part part) throws IOException {
@@ -190,6 +205,7 @@ public final class Restore {
             }
             count = file.keysRead();
             keysWanted.addAndGet(file.keysWanted());
+            keysWithSiblings.addAndGet(file.keysWithSiblings());
         } catch (IOException e) {
             throw new DamagedFile(part.file() + " cannot be read: " + Shown.all(String.valueOf(e.getMessage())), e);
         }

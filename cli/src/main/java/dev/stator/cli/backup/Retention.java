@@ -11,7 +11,29 @@ final class Retention {
     /** An incomplete backup that has not changed for this long is abandoned: a nightly run does not continue it. */
     static final Duration ABANDONED_AFTER = Duration.ofHours(12);
 
+    /**
+     * A share that runs again this soon after the end of its backup has nothing left to do. A later one is a mistake.
+     */
+    private static final Duration LATE_SHARE_MAX = Duration.ofMinutes(15);
+
     private Retention() {}
+
+    /** Returns why a run cannot take an existing backup of its name for its own: it would report old data as new. */
+    static Optional<String> reasonAgainstContinuing(Summary earlier, Header fresh, boolean isShare) {
+        if (earlier.header().filter(fresh::hasOwnerOf).isEmpty()) {
+            return Optional.of("exists already, and is not of this store");
+        }
+        return switch (earlier.state()) {
+            case INCOMPLETE ->
+                Optional.of("was abandoned at " + Counts.time(earlier.changed()))
+                        .filter(reason -> isAbandoned(earlier, fresh.began()));
+            case COMPLETE ->
+                Optional.of("exists already")
+                        .filter(reason ->
+                                !isShare || earlier.ended().plus(LATE_SHARE_MAX).isBefore(fresh.began()));
+            case DAMAGED -> Optional.of("exists already");
+        };
+    }
 
     /** Returns the owner's newest backup if it is incomplete and not abandoned. */
     static Optional<String> resumable(List<Summary> all, Header fresh) {

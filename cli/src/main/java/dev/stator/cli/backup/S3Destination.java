@@ -44,7 +44,8 @@ final class S3Destination implements Destination {
         } catch (SdkException | IllegalArgumentException | IllegalStateException | NullPointerException e) {
             // The SDK's checks of settings throw all of these.
             throw new IOException(
-                    "the AWS settings cannot be used (AWS_ENDPOINT_URL is like https://host:9000): " + e.getMessage(),
+                    "an AWS setting is wrong (AWS_ENDPOINT_URL is like https://host:9000, AWS_MAX_ATTEMPTS a number): "
+                            + e.getMessage(),
                     e);
         }
     }

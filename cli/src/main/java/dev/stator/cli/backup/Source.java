@@ -9,6 +9,9 @@ import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A store that is backed up.
@@ -34,9 +37,30 @@ public record Source(StatorClient client, String name, String clusterId, int ran
                 store.at("/settings/limits/maxValueBytes").asLong());
     }
 
-    /** Asks a store for its name. */
-    public static String nameOf(StatorClient client) throws IOException {
-        return description(client).path("name").asText();
+    /** What a restore needs to know of the store that it writes to. */
+    public record Target(String name, boolean keepsSiblings) {
+        public static Target of(StatorClient client) throws IOException {
+            JsonNode store = description(client);
+            return new Target(
+                    store.path("name").asText(),
+                    !store.at("/settings/conflictResolution").asText().equals("LastWriteWins"));
+        }
+    }
+
+    /** Names the unreachable nodes if they are at least W: only then can a write be on them alone. */
+    Optional<String> absentWriteQuorum() throws IOException {
+        Answer answer = answer(client, "/v1/ring");
+        JsonNode ring = JSON.readTree(answer.status() == 200 ? answer.text() : "{}");
+        List<String> absent = new ArrayList<>();
+        for (JsonNode member : ring.path("members")) {
+            if (!member.path("reachable").asBoolean()) {
+                absent.add(Shown.all(member.path("name").asText()));
+            }
+        }
+        return absent.isEmpty() || absent.size() < ring.path("w").asInt()
+                ? Optional.empty()
+                : Optional.of("nodes were unreachable (" + String.join(", ", absent) + ") and W is "
+                        + ring.path("w").asInt());
     }
 
     private static JsonNode description(StatorClient client) throws IOException {

@@ -25,6 +25,7 @@ public final class ExportFile implements Closeable {
     private final Optional<Key> prefix;
     private long keysRead;
     private long keysWanted;
+    private long keysWithSiblings;
     private boolean isEnd;
 
     /** @param prefix of the wanted keys; empty for all */
@@ -40,6 +41,11 @@ public final class ExportFile implements Closeable {
     /** Returns how many of the keys that were read have the prefix. */
     public long keysWanted() {
         return keysWanted;
+    }
+
+    /** Returns how many of the wanted keys have several versions. */
+    public long keysWithSiblings() {
+        return keysWithSiblings;
     }
 
     /** Reads up to that many keys, and returns whether more may follow. */
@@ -90,6 +96,7 @@ public final class ExportFile implements Closeable {
             throw new IllegalArgumentException("it needs a key and its versions");
         }
         keysWanted++;
+        keysWithSiblings += versions.size() > 1 ? 1 : 0;
         return Optional.of(new Line.Entry(keysRead, key, versions));
     }
 

@@ -86,6 +86,20 @@ class RetentionTest {
     }
 
     @Test
+    void nameOfAnOldBackupIsRefusedAlsoToShares() {
+        Header fresh = header("a", 0);
+
+        assertThat(Retention.reasonAgainstContinuing(incomplete("a", 1), fresh, false))
+                .isEmpty();
+        assertThat(Retention.reasonAgainstContinuing(complete("a", 0), fresh, true))
+                .isEmpty();
+        assertThat(Retention.reasonAgainstContinuing(complete("a", 1), fresh, true))
+                .contains("exists already");
+        assertThat(Retention.reasonAgainstContinuing(incomplete("a", 24), fresh, true))
+                .contains("was abandoned at 2026-06-29T03:00:00Z");
+    }
+
+    @Test
     void nameThatIsTakenGetsANumber() {
         assertThat(Retention.unusedName(List.of(complete("a", 0), complete("a-2", 0)), "a"))
                 .isEqualTo("a-3");
