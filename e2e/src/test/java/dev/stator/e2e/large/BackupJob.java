@@ -10,7 +10,7 @@ import java.util.Map;
  * during a backup with that without. Backups go to a directory, and the export is compressed as they are.
  */
 final class BackupJob {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
     private static final int WARM_UP_PHASES = 3;
 
     private final Run run;
@@ -60,24 +60,25 @@ final class BackupJob {
         }
     }
 
-    /** The second period is a whole backup, with the start of its JVM. */
+    /** A whole backup, with the start of its JVM, and then as long without: compactions fall into both periods. */
     private void compareLatencies(StatorClient client, long perSecond) throws IOException, InterruptedException {
         store.settle();
         try (Users users = Users.atRate(client, run.data(), perSecond)) {
-            Thread.sleep(run.phase().toMillis() / 4);
+            Thread.sleep(run.phase().toMillis() / 2);
             var unused = users.takeWindow();
-            Thread.sleep(run.phase().toMillis());
-            Users.Window without = users.takeWindow();
             Meter meter = new Meter(store);
             store.command("backup", "--to", backups, "--keep", "1").await();
             Users.Window during = users.takeWindow();
+            Cost cost = meter.cost();
+            Thread.sleep(Math.round(cost.seconds() * 1_000));
+            Users.Window without = users.takeWindow();
             Map<String, Object> details = new LinkedHashMap<>();
             details.put("perSecond", perSecond);
             details.put("failed", during.failed());
             details.put("p99MillisWithout", Report.rounded(without.p99Millis()));
             details.put("p99Millis", Report.rounded(during.p99Millis()));
             details.put("ratio", Report.rounded(during.p99Millis() / without.p99Millis()));
-            run.report().row("backup-users", meter.cost(), details);
+            run.report().row("backup-users", cost, details);
         }
     }
 
