@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
-import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -44,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public record JobTemplate(KeyValueStore store, String image, Platform platform, StoreAddress address, List<Pod> nodes) {
     private static final String CA = "/etc/stator/ca";
     private static final String SECRET = "/etc/stator/s3";
-    private static final long USER = 65532;
+
     private static final int SHARES_MIN = 2;
     private static final int SHARES_MAX = 8;
     private static final int NODES_PER_SHARE = 3;
@@ -144,22 +143,7 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(PodSecurity.DEFAULT);
-        return new PodSecurityContextBuilder()
-                .withRunAsNonRoot(true)
-                .withRunAsUser(account(accounts.runAsUser()))
-                .withRunAsGroup(account(accounts.runAsGroup()))
-                .withFsGroup(account(accounts.fsGroup()))
-                .withNewSeccompProfile()
-                .withType("RuntimeDefault")
-                .endSeccompProfile()
-                .build();
-    }
-
-    private @Nullable Long account(@Nullable Integer given) {
-        if (given != null) {
-            return given.longValue();
-        }
-        return platform.assignsUsers() ? null : USER;
+        return NodePodTemplate.restricted(accounts, platform.assignsUsers()).build();
     }
 
     private Stream<NodeTemplate> pools() {

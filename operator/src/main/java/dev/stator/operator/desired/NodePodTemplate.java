@@ -147,24 +147,28 @@ final class NodePodTemplate {
     }
 
     private PodSecurityContext security(Optional<PodSecurity> given) {
-        PodSecurity accounts = given.orElse(PodSecurity.DEFAULT);
-        return new PodSecurityContextBuilder()
-                .withRunAsNonRoot(true)
-                .withRunAsUser(account(accounts.runAsUser()))
-                .withRunAsGroup(account(accounts.runAsGroup()))
-                .withFsGroup(account(accounts.fsGroup()))
+        return restricted(given.orElse(PodSecurity.DEFAULT), isUserAssigned())
                 .withFsGroupChangePolicy("OnRootMismatch")
-                .withNewSeccompProfile()
-                .withType("RuntimeDefault")
-                .endSeccompProfile()
                 .build();
     }
 
-    private @Nullable Long account(@Nullable Integer given) {
+    /** Begins a security context that fits the {@code restricted} level, for nodes and for the pods of Jobs. */
+    static PodSecurityContextBuilder restricted(PodSecurity accounts, boolean isUserAssigned) {
+        return new PodSecurityContextBuilder()
+                .withRunAsNonRoot(true)
+                .withRunAsUser(account(accounts.runAsUser(), isUserAssigned))
+                .withRunAsGroup(account(accounts.runAsGroup(), isUserAssigned))
+                .withFsGroup(account(accounts.fsGroup(), isUserAssigned))
+                .withNewSeccompProfile()
+                .withType("RuntimeDefault")
+                .endSeccompProfile();
+    }
+
+    private static @Nullable Long account(@Nullable Integer given, boolean isUserAssigned) {
         if (given != null) {
             return given.longValue();
         }
-        return isUserAssigned() ? null : USER;
+        return isUserAssigned ? null : USER;
     }
 
     /** Returns the user's affinity. Unless it has rules for pod anti-affinity, the operator's rules are added. */
