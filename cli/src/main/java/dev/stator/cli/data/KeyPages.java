@@ -65,8 +65,9 @@ public final class KeyPages {
      * The lines of a page, without its cursor.
      *
      * @param length how many bytes of the body they have
+     * @param incomplete the node's reason why the page may lack acknowledged keys
      */
-    public record Page(byte[] body, int length, int keys) {}
+    public record Page(byte[] body, int length, int keys, Optional<String> incomplete) {}
 
     /** What is written for each key. */
     public enum Format {
@@ -131,6 +132,8 @@ public final class KeyPages {
         if (answer.status() != 200) {
             throw new ListingFailed(Shown.all(answer.reason()));
         }
+        Optional<String> doubt =
+                Optional.of(Shown.all(answer.header("Stator-Incomplete"))).filter(reason -> !reason.isEmpty());
         byte[] body = answer.body();
         int lines = 0;
         int last = 0;
@@ -143,12 +146,12 @@ public final class KeyPages {
         int startEnd = Math.min(body.length, last + CURSOR_START.length);
         isEnd = !Arrays.equals(body, last, startEnd, CURSOR_START, 0, CURSOR_START.length);
         if (isEnd) {
-            return new Page(body, body.length, body.length == 0 ? 0 : lines + 1);
+            return new Page(body, body.length, body.length == 0 ? 0 : lines + 1, doubt);
         }
         after = JSON.readTree(body, last, body.length - last).path("after").asText();
         limit = lines == 0 ? limit : Math.max(1, PAGE_BYTES * lines / last);
         ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath()));
-        return new Page(body, last, lines);
+        return new Page(body, last, lines, doubt);
     }
 
     /** Returns the cursor behind the pages that were taken; nothing at the end. */
