@@ -752,6 +752,9 @@ components:
       description: These owners and hints hold the write. A delete of a key that never existed may have none.
       schema: {type: string}
       example: owners=2; hinted=0; required=2
+    StatorPageBytes:
+      description: A page of a list has this many bytes. A shorter body was cut off on its way.
+      schema: {type: integer, minimum: 0}
     StatorTime:
       description: The node's clock shows this many milliseconds since 1970.
       schema: {type: integer, format: int64}
@@ -806,6 +809,7 @@ components:
         Stator-Context: {$ref: '#/components/headers/StatorContextOfKey'}
         Stator-Siblings: {$ref: '#/components/headers/StatorSiblingsOfKey'}
         Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Stator-Page-Bytes: {$ref: '#/components/headers/StatorPageBytes'}
         Vary: {$ref: '#/components/headers/Vary'}
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}

@@ -14,31 +14,42 @@ import (
 	"net/url"
 	"os"
 	"sort"
+	"strconv"
 	"strings"
 	"time"
 )
 
 var trust = &tls.Config{RootCAs: x509.NewCertPool()}
-var client = &http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{TLSClientConfig: trust}}
+var client = &http.Client{
+	Timeout:       10 * time.Second,
+	Transport:     &http.Transport{TLSClientConfig: trust},
+	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+}
 
 // send sends a request up to five times. All attempts have the same headers and the same body.
 func send(method, key string, header http.Header, body []byte) (status int, context string, content []byte) {
+	target := strings.TrimSuffix(os.Getenv("STORE_URL"), "/") + "/v1/keys?key=" + url.QueryEscape(key)
 	for attempt := 1; ; attempt++ {
-		request, err := http.NewRequest(method, os.Getenv("STORE_URL")+"/v1/keys?key="+url.QueryEscape(key), bytes.NewReader(body))
+		request, err := http.NewRequest(method, target, bytes.NewReader(body))
 		check(err)
 		request.Header = header
 		answer, err := client.Do(request)
+		pause := 1
 		if err == nil {
 			status, context = answer.StatusCode, answer.Header.Get("Stator-Context")
 			content, err = io.ReadAll(answer.Body)
 			answer.Body.Close()
+			if seconds, err := strconv.Atoi(answer.Header.Get("Retry-After")); err == nil {
+				pause = seconds
+			}
 		}
-		if err == nil && (status == 200 || status == 204 || status == 300 || status == 404 && context != "") {
+		isResult := method == "GET" && (status == 200 || status == 300 || status == 404) || method != "GET" && status == 204
+		if err == nil && isResult && context != "" { // A gateway's own page has no context.
 			return status, context, content
-		} else if attempt == 5 || err == nil && (status < 502 || status > 504) {
+		} else if attempt == 5 || pause > 10 || err == nil && status != 429 && (status < 502 || status > 504) {
 			log.Fatalln(method, key, "is not confirmed:", status, string(content), err)
 		}
-		time.Sleep(time.Second)
+		time.Sleep(time.Duration(pause) * time.Second)
 	}
 }
 

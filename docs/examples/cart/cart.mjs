@@ -9,18 +9,20 @@ const ca = readFileSync(process.env.STORE_CA);
 
 // Sends a request up to five times. All attempts have the same headers and the same body.
 async function send(method, key, headers, body) {
-  const url = `${process.env.STORE_URL}/v1/keys?key=${encodeURIComponent(key)}`;
+  const url = `${process.env.STORE_URL.replace(/\/$/, '')}/v1/keys?key=${encodeURIComponent(key)}`;
   for (let attempt = 1; ; attempt++) {
     const answer = await new Promise((resolve, reject) => {
       https.request(url, { method, headers, ca, signal: AbortSignal.timeout(10_000) }, resolve)
         .on('error', reject).end(body);
-    }).then(async (got) => ({ status: got.statusCode, context: got.headers['stator-context'], body: await text(got) }))
-      .catch((error) => ({ status: 0, body: error.message }));
-    if ([200, 204, 300].includes(answer.status) || (answer.status === 404 && answer.context)) return answer;
-    if (attempt === 5 || ![0, 502, 503, 504].includes(answer.status)) {
+    }).then(async (got) => ({ status: got.statusCode, headers: got.headers, body: await text(got) }))
+      .catch((error) => ({ status: 0, headers: {}, body: error.message }));
+    const context = answer.headers['stator-context']; // A gateway's own page has none.
+    if (context && (method === 'GET' ? [200, 300, 404] : [204]).includes(answer.status)) return { ...answer, context };
+    const pause = Number(answer.headers['retry-after']) || 1;
+    if (attempt === 5 || pause > 10 || ![0, 429, 502, 503, 504].includes(answer.status)) {
       throw new Error(`${method} ${key} is not confirmed: ${answer.status} ${answer.body}`);
     }
-    await sleep(1000);
+    await sleep(pause * 1000);
   }
 }
 

@@ -6,18 +6,24 @@ import requests
 
 def send(method, key, headers=None, body=None):
     """Sends a request up to five times. All attempts have the same headers and the same body."""
-    for attempt in range(5):
-        time.sleep(min(attempt, 1))
+    pause = 0
+    for _ in range(5):
+        time.sleep(pause)
+        pause = 1
         try:
-            answer = requests.request(method, os.environ["STORE_URL"] + "/v1/keys", params={"key": key},
-                                      headers=headers, data=body, verify=os.environ["STORE_CA"], timeout=10)
+            answer = requests.request(method, os.environ["STORE_URL"].rstrip("/") + "/v1/keys", params={"key": key},
+                                      headers=headers, data=body, verify=os.environ["STORE_CA"], timeout=10,
+                                      allow_redirects=False)
         except requests.RequestException as error:
             problem = error
             continue
-        if answer.status_code < 400 or (answer.status_code == 404 and "Stator-Context" in answer.headers):
+        results = (200, 300, 404) if method == "GET" else (204,)
+        if answer.status_code in results and "Stator-Context" in answer.headers:  # A gateway's own page has none.
             return answer
         problem = f"{answer.status_code} {answer.text}"
-        if answer.status_code not in (502, 503, 504):
+        if answer.headers.get("Retry-After", "").isdecimal():
+            pause = int(answer.headers["Retry-After"])
+        if answer.status_code not in (429, 502, 503, 504) or pause > 10:
             break
     sys.exit(f"{method} {key} is not confirmed: {problem}")
 

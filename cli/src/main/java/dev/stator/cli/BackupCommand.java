@@ -84,7 +84,7 @@ final class BackupCommand extends Subcommand {
                 BackupList.print(Backup.list(destination), destination.shown(""), json, terminal());
                 return 0;
             }
-            try (StatorClient client = StoreOption.open(store.config())) {
+            try (StatorClient client = store.patientClient()) {
                 new Backup(Source.of(client), destination, order, Backup.Limits.USUAL, messages).run();
             }
             return 0;

@@ -101,7 +101,7 @@ final class BenchCommand extends Subcommand {
         try (StatorClient client = StoreOption.open(config.withConnectionsPerNode(threads))) {
             client.ringKnown().get();
             BenchReport report = new Bench(client, plan, pids(), progress()).run();
-            deleteRecords(client);
+            deleteRecords(config);
             if (isJson) {
                 terminal().out().println(new ObjectMapper().writeValueAsString(report.asMap()));
             } else {
@@ -126,11 +126,12 @@ final class BenchCommand extends Subcommand {
         } catch (IllegalArgumentException e) {
             throw Misuse.because(e);
         }
+        ClientConfig config = store.config();
         ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor();
-        try (StatorClient client = StoreOption.open(store.config().withConnectionsPerNode(threads * factor))) {
+        try (StatorClient client = StoreOption.open(config.withConnectionsPerNode(threads * factor))) {
             client.ringKnown().get();
             Map<String, Object> told = new Overload(client, plan, pauses, progress()).run();
-            deleteRecords(client);
+            deleteRecords(config);
             if (isJson) {
                 terminal().out().println(new ObjectMapper().writeValueAsString(told));
             } else {
@@ -143,11 +144,11 @@ final class BenchCommand extends Subcommand {
     }
 
     /** Deletes the records of this run, and those of interrupted earlier runs. */
-    private void deleteRecords(StatorClient client) throws IOException, InterruptedException {
+    private void deleteRecords(ClientConfig config) throws Failure, IOException, InterruptedException {
         String what = "records with the prefix " + BenchKeys.PREFIX;
-        try {
+        try (StatorClient client = StoreOption.open(store.patient(config))) {
             progress().accept("deleting the " + what);
-            BatchReport report = new PrefixDelete(client, BenchKeys.PREFIX, progress()).run(records, terminal()::warn);
+            BatchReport report = new PrefixDelete(client, BenchKeys.PREFIX, progress()).run(records);
             terminal().endProgress();
             if (report.failed() == 0 && report.stop().isEmpty()) {
                 return;

@@ -63,7 +63,7 @@ final class DeleteCommand extends Subcommand {
             throw new Misuse("--prefix is empty and would delete all keys");
         }
         Keys.of(prefix); // as long as a key at most
-        try (StatorClient client = StoreOption.open(store.config())) {
+        try (StatorClient client = store.patientClient()) {
             client.ringKnown().get();
             return delete(prefix, new PrefixDelete(client, prefix, terminal().progress()));
         }
@@ -90,7 +90,7 @@ final class DeleteCommand extends Subcommand {
         if (count > 0 && !isConfirmed) {
             confirm(Keys.counted(count) + " begin" + (count == 1 ? "s" : "") + " with " + Shown.quoted(wanted));
         }
-        BatchReport report = work.run(count, terminal()::warn);
+        BatchReport report = work.run(count);
         terminal().endProgress();
         terminal().out().println(Keys.counted(report.deleted()) + " deleted");
         if (report.stop().isPresent()) {

@@ -46,7 +46,7 @@ final class ExportCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         Keys.requireReadable("--prefix", prefix);
-        try (StatorClient client = store.client()) {
+        try (StatorClient client = StoreOption.open(store.patient(store.config().withoutRing()))) {
             KeyPages pages = new KeyPages(client, prefix, true);
             if (file == null || file.toString().matches("-|/dev/stdout")) {
                 KeysCommand.print(pages, KeyPages.Format.EXPORT, terminal());

@@ -75,9 +75,9 @@ final class ImportCommand extends Subcommand {
     public Integer call() throws Exception {
         Warnings warnings = new Warnings(terminal()::warn);
         try (ImportFile source = open(warnings);
-                StatorClient client = StoreOption.open(store.config())) {
+                StatorClient client = store.patientClient()) {
             client.ringKnown().get();
-            Import work = new Import(client, replaces, terminal().progress(), terminal()::warn);
+            Import work = new Import(client, replaces, terminal().progress());
             try {
                 work.run(source);
             } catch (IOException e) {

@@ -36,7 +36,7 @@ final class KeysCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         Keys.requireReadable("--prefix", prefix);
-        try (StatorClient client = store.client()) {
+        try (StatorClient client = StoreOption.open(store.patient(store.config().withoutRing()))) {
             print(new KeyPages(client, prefix, false), json ? KeyPages.Format.JSON : KeyPages.Format.NAMES, terminal());
             return 0;
         }

@@ -91,7 +91,7 @@ final class RestoreCommand extends Subcommand {
                 verify(Restore.of(destination, choice, order, messages), messages);
                 return 0;
             }
-            try (StatorClient client = StoreOption.open(store.config())) {
+            try (StatorClient client = store.patientClient()) {
                 Source.Target target = Source.Target.of(client);
                 Restore restore =
                         Restore.of(destination, new Choice(named, limit, Optional.of(target.name())), order, messages);
@@ -148,7 +148,7 @@ final class RestoreCommand extends Subcommand {
             throws IOException, InterruptedException, ExecutionException, Failure {
         messages.say("restoring " + restore.description());
         client.ringKnown().get();
-        Import work = new Import(client, replaces, line -> {}, messages::warn);
+        Import work = new Import(client, replaces, line -> {});
         BatchReport report;
         try {
             restore.writeTo(work);

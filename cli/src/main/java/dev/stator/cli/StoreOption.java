@@ -1,10 +1,12 @@
 package dev.stator.cli;
 
+import dev.stator.cli.data.Shown;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
+import dev.stator.client.Patience;
 import dev.stator.client.StatorClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +22,12 @@ import picocli.CommandLine.Spec;
 
 /** Options that name the store of a command: one at an address, else the local cluster. */
 final class StoreOption {
-    private static final Pattern HOST_ALONE = Pattern.compile("(https://)?[^/@?#]+/?");
+    private static final Pattern MORE_THAN_AN_ADDRESS = Pattern.compile("(https://)?[^/]*@.*|.*[?#].*");
+
+    /** A command for many keys waits this long for the store, or for that many timeouts if this is longer. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final int PATIENCE_TIMEOUTS = 9;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
@@ -28,7 +35,7 @@ final class StoreOption {
     @Option(
             names = "--endpoint",
             paramLabel = "URL",
-            description = "A node, the Service or a gateway, such as https://host:8443.")
+            description = "A node, the Service or a gateway, such as https://host:8443 or https://gateway:443/cart.")
     private @Nullable String endpoint;
 
     @Option(
@@ -52,6 +59,17 @@ final class StoreOption {
     /** Opens a client, which the caller closes. */
     StatorClient client() throws Failure, Misuse {
         return open(config().withoutRing());
+    }
+
+    /** Opens a client for work on many keys, which waits through outages and rate limits. The caller closes it. */
+    StatorClient patientClient() throws Failure, Misuse {
+        return open(patient(config()));
+    }
+
+    ClientConfig patient(ClientConfig config) {
+        Duration timeouts = config.timeout().multipliedBy(PATIENCE_TIMEOUTS);
+        return config.withPatience(
+                new Patience(timeouts.compareTo(PATIENCE) > 0 ? timeouts : PATIENCE, line -> warn(Shown.all(line))));
     }
 
     /** Opens a client, which the caller closes. */
@@ -93,7 +111,7 @@ final class StoreOption {
             return config(addresses, Optional.of(cluster.ca()), wanted);
         }
         Address address = address(endpoint);
-        if (!HOST_ALONE.matcher(endpoint).matches()) {
+        if (MORE_THAN_AN_ADDRESS.matcher(endpoint).matches()) {
             warn("all of --endpoint but " + address + " is ignored");
         }
         if (data.isGiven()) {

@@ -58,13 +58,16 @@ final class WriteOption {
         } else if (result instanceof WriteResult.Unknown unknown) {
             throw new Failure("the write may have been done or not: " + unknown.reason());
         } else if (result instanceof WriteResult.NotApplied not) {
-            throw new Failure(
-                    (sent.isEmpty() ? "not written: " : "the write may have been done or not: ") + not.reason());
+            throw notWritten(not.reason());
         } else if (result instanceof WriteResult.Refused refused) {
-            throw new Failure("not written: " + refused.reason());
+            throw notWritten(refused.reason());
         } else if (result instanceof WriteResult.ConditionFalse condition) {
             throw new Failure("not written: " + condition.reason());
         }
         throw new IllegalStateException("no such result: " + result);
+    }
+
+    private Failure notWritten(String reason) {
+        return new Failure((sent.isEmpty() ? "not written: " : "the write may have been done or not: ") + reason);
     }
 }

@@ -74,7 +74,7 @@ class BulkCommandsTest {
 
         Called.with(store.called("export", "-f", file.toString()))
                 .isError(Main.FAILED)
-                .says("cannot list the store's keys: status 404");
+                .says("cannot list the store's keys: something other than a node answered (status 404");
 
         assertThat(file).hasContent("earlier");
         Called.with(store.called("export", "-f", directory + "/none/x"))

@@ -31,7 +31,7 @@ class FullDiskTest {
     @ParameterizedTest
     @ValueSource(strings = {"get cart", "get cart --context", "ring", "ring --json", "ring --locate cart"})
     void unwritableOutputOfAKeyCommandIsAnError(String words) {
-        store.answers(200, "application/json", "{}");
+        store.answers(200, "application/json", "{\"members\":[],\"partition\":0,\"owners\":[]}");
 
         Called.withRoomFor(1, store.called(words.split(" ")))
                 .isError(Main.FAILED)

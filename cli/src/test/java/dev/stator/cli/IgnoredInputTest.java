@@ -34,7 +34,7 @@ class IgnoredInputTest {
 
         Called.with("keys", "--data", data, "--ca", ca).warns("--ca is ignored without --endpoint");
         Called.with(store.called("keys", "--data", data)).warns("--data is ignored with --endpoint");
-        Called.with("keys", "--endpoint", store.url() + "/eu", "--ca", ca).warns("all of --endpoint but 127.0.0.1:");
+        Called.with("keys", "--endpoint", store.url() + "/?eu", "--ca", ca).warns("all of --endpoint but 127.0.0.1:");
         Called.with("keys", "--endpoint", store.url() + "/", "--ca", ca).prints("");
     }
 

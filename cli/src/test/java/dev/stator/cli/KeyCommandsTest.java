@@ -85,7 +85,7 @@ class KeyCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--json", "-h", "--", "--locate=x"})
     void ringLocatesAKeyThatLooksLikeAnOption(String key) {
-        store.answers(200, JSON, "{}");
+        store.answers(200, JSON, "{\"partition\":0,\"owners\":[]}");
 
         assertThat(Called.with(store.called("ring", "--locate", key)).exit()).isZero();
         assertThat(Called.with(store.called("ring", "--locate=" + key)).exit()).isZero();

@@ -242,7 +242,7 @@ final class MemoryKeys implements HttpHandler {
             page.append(JSON.writeValueAsString(Map.of("after", wanted.get(PAGE_KEYS - 1))))
                     .append('\n');
         }
-        answer(exchange, 200, "application/jsonl", page.toString().getBytes(StandardCharsets.UTF_8));
+        answer(exchange, 200, "application/x-ndjson", page.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static boolean isIn(String segment, String key) {

@@ -157,6 +157,47 @@ class QuickTest {
         assertThat(stator("put", "cart", "milk").out()).startsWith("java ").doesNotContain("-Dstator.sent=");
     }
 
+    @Test
+    void answerOfNoNodeIsPassedToTheProgram() throws Exception {
+        for (int status : new int[] {200, 204, 404}) {
+            answers(status, "X-Exposed", "Stator-Context: seen");
+
+            assertThat(stator("get", "cart").out()).startsWith("java ");
+            assertThat(stator("put", "cart", "milk").out()).contains("-Dstator.sent=");
+            assertThat(stator("delete", "cart").out()).contains("-Dstator.sent=");
+        }
+    }
+
+    @Test
+    void pathOfTheEndpointIsUsed() throws Exception {
+        for (String path : List.of("/eu/cart", "/eu/cart/")) {
+            stator(
+                            "delete",
+                            "a",
+                            "--endpoint",
+                            store.url() + path,
+                            "--ca",
+                            store.ca().toString())
+                    .prints("");
+        }
+
+        assertThat(store.asked()).extracting(FakeStore.Asked::path).containsOnly("/eu/cart/v1/keys/a");
+    }
+
+    @Test
+    void retryAfterIsObeyedWithinTheTimeout() throws Exception {
+        answers(429, "Retry-After", "1");
+        assertThat(stator(store.called("put", "a", "b")).out())
+                .contains("Main put --timeout 4s a b")
+                .doesNotContain("-Dstator.sent=");
+
+        answers(429, "Retry-After", "30");
+        stator(store.called("put", "a", "b")).isError(1).says("not written: ", "status 429", "retry after 30 s");
+
+        answers(503, "Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT");
+        stator(store.called("put", "a", "b")).isError(1).says("may have been done or not: ", "status 503");
+    }
+
     /** As that of a snap, which has a /tmp of its own. */
     @Test
     void aCurlThatWritesElsewhereIsNotTrusted() throws Exception {
@@ -228,6 +269,14 @@ class QuickTest {
     @Test
     void aWrongJavaHomeIsNamed() throws Exception {
         run("bash", "-c", "JAVA_HOME=/nope ./stator status").isError(1).says("JAVA_HOME is '/nope'");
+    }
+
+    private void answers(int status, String header, String value) {
+        store.servedBy(exchange -> {
+            exchange.getResponseHeaders().set(header, value);
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
     }
 
     private void curlIn(String folder, String script) throws IOException {

@@ -3,16 +3,22 @@ package dev.stator.client;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 
-/** A node's complete answer to one HTTP request. */
+/** The complete answer to one HTTP request. */
 public final class Answer {
     private final int status;
     private final HttpHeaders headers;
     private final byte[] body;
+    private final String flaw;
 
     Answer(int status, HttpHeaders headers, byte[] body) {
+        this(status, headers, body, "");
+    }
+
+    private Answer(int status, HttpHeaders headers, byte[] body, String flaw) {
         this.status = status;
         this.headers = headers;
         this.body = body;
+        this.flaw = flaw;
     }
 
     public int status() {
@@ -38,5 +44,27 @@ public final class Answer {
     /** The body as text. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8);
+    }
+
+    boolean has(String header) {
+        return !header(header).isEmpty();
+    }
+
+    /** Returns whether no node has given this answer as it is. */
+    boolean isForeign() {
+        return !flaw.isEmpty();
+    }
+
+    /** Returns why the answer is foreign. */
+    String flaw() {
+        return flaw;
+    }
+
+    Answer withFlaw(String found) {
+        return new Answer(status, headers, body, found);
+    }
+
+    Answer withBody(byte[] decoded) {
+        return new Answer(status, headers, decoded, flaw);
     }
 }

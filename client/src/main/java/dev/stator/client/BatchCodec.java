@@ -121,6 +121,9 @@ final class BatchCodec {
     @SuppressWarnings("deprecation") // Netty 4.1 has no other way to leave out the validation
     private static Answer answer(JsonNode result) throws IOException {
         int status = result.required("status").asInt();
+        if (status < 400 && !result.hasNonNull("context")) {
+            throw new IOException("a result has no context");
+        }
         HttpHeaders headers = new DefaultHttpHeaders(false);
         HEADERS.forEach((field, header) -> {
             if (result.has(field)) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       begins when it is sent.
  *   <li>Each node has a few batches under way, and the next one takes what has gathered meanwhile. Its {@link
  *       SendWindow} limits their bytes. Since that bounds the load, the client's {@link RetryBudget} does not apply.
- *   <li>A batch without results is tried again as a whole, by its {@link Call}. If that fails, so does the queue.
+ *   <li>A batch without results is tried again as a whole, by its {@link Call}. If that fails, its operations have
+ *       used up their timeout. Those in the queue have too, but only once several requests in turn have failed.
  *   <li>An operation whose result is an error is tried again as its own {@link Attempts} decide. One that was not run
  *       while others were starts anew.
  *   <li>Large values go as single requests. So do the operations of a batch that is refused: by an older node, by a
@@ -41,6 +42,9 @@ final class Batcher {
     static final int BATCHES_AT_ONCE = 2;
     private static final int SINGLES_AT_ONCE = 16;
     private static final int OPERATION_BYTES_MAX = BYTES_MAX / 4;
+
+    /** A queue fails after this many timeouts in turn. Otherwise a dead store would cost one for each of its batches. */
+    private static final int FAILURES_IN_TURN_MAX = 3;
 
     /** How long a node gets single requests after it has refused a batch. It may be upgraded meanwhile. */
     private static final long UNBATCHED_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -103,6 +107,7 @@ final class Batcher {
                 new SendWindow(calls.config().timeout().toNanos());
         private int batches;
         private int singles;
+        private int failuresInTurn;
         private long unbatchedUntil = System.nanoTime();
 
         NodeQueue(Address node) {
@@ -138,9 +143,22 @@ final class Batcher {
         /** Returns a call that counts in the window until it ends. */
         private Call call(Query query, int bytes, Attempts attempts, Consumer<Verdict> done) {
             SendWindow.Request counted = window.begin(bytes, System.nanoTime());
+            int failuresBefore = failuresInTurn;
             return new Call(calls, query, first(query), attempts, verdict -> {
-                window.end(counted, verdict, System.nanoTime());
+                long now = System.nanoTime();
+                window.end(counted, verdict, now);
                 done.accept(verdict);
+                if (verdict instanceof Verdict.Take) {
+                    failuresInTurn = 0;
+                } else if (attempts.isUsedUp()) {
+                    boolean isOfOneKey = query.method() != HttpMethod.POST && ((Verdict.GiveUp) verdict).status() != 0;
+                    if (!isOfOneKey && failuresBefore == failuresInTurn) { // requests that fail together count once
+                        failuresInTurn++;
+                    }
+                    if (failuresInTurn >= FAILURES_IN_TURN_MAX || calls.outage().hasOutlastedPatience(now)) {
+                        dismiss(attempts);
+                    }
+                }
                 sendSoon();
             });
         }
@@ -175,9 +193,6 @@ final class Batcher {
                 singles--;
                 operation.call = null;
                 operation.end(verdict);
-                if (verdict instanceof Verdict.GiveUp end && end.status() == 0 && !operation.isAborted) {
-                    dismiss(end);
-                }
             });
             operation.call = call;
             call.run();
@@ -191,15 +206,16 @@ final class Batcher {
             Query request =
                     BatchCodec.request(batch.stream().map(Operation::begin).toList());
             int bytes = batch.stream().mapToInt(Operation::expectedBytes).sum();
-            Call call = call(request, bytes, calls.attempts(new RetryBudget()), verdict -> {
+            Attempts attempts = calls.oneRound(new RetryBudget());
+            Call call = call(request, bytes, attempts, verdict -> {
                 batches--;
-                ended(batch, verdict);
+                ended(batch, verdict, attempts);
             });
             batch.forEach(operation -> operation.call = call);
             call.run();
         }
 
-        private void ended(List<Operation> batch, Verdict verdict) {
+        private void ended(List<Operation> batch, Verdict verdict, Attempts attempts) {
             Address answering = Objects.requireNonNull(batch.get(0).call).node();
             int unanswered = verdict instanceof Verdict.Take take
                     ? take.attempts() - 1
@@ -212,10 +228,11 @@ final class Batcher {
                 answered(batch, take.answer(), answering);
             } else if (batch.stream().anyMatch(operation -> operation.isAborted)) {
                 batch.forEach(Operation::enqueue);
+            } else if (attempts.isUsedUp()) {
+                batch.forEach(operation -> operation.failedWith(attempts));
             } else {
                 Verdict.GiveUp end = (Verdict.GiveUp) verdict;
                 batch.forEach(operation -> operation.giveUp(end.status(), end.reason()));
-                dismiss(end);
             }
         }
 
@@ -241,7 +258,8 @@ final class Batcher {
             } else if (answer.status() == 401) {
                 batch.forEach(operation -> operation.answered(answer, answering, false));
             } else {
-                batch.forEach(operation -> operation.attempts.addMaybeApplied(answer.status() < 300 ? 1 : 0));
+                boolean isOpen = answer.status() < 400 || answer.isForeign() && !NodeAnswers.deniesWrite(answer);
+                batch.forEach(operation -> operation.attempts.addMaybeApplied(isOpen ? 1 : 0));
                 forSingles.addAll(batch);
                 if (answer.status() != 400) {
                     unbatchedUntil = System.nanoTime() + UNBATCHED_NANOS;
@@ -249,13 +267,13 @@ final class Batcher {
             }
         }
 
-        /** Fails the operations that wait: a request has tried all nodes for the whole timeout. */
-        private void dismiss(Verdict.GiveUp end) {
+        /** Ends the round of the operations that wait, with the failure of the last request. */
+        private void dismiss(Attempts failed) {
             List<Operation> waiting = new ArrayList<>(forBatches);
             waiting.addAll(forSingles);
             forBatches.clear();
             forSingles.clear();
-            waiting.forEach(operation -> operation.giveUp(end.status(), end.reason()));
+            waiting.forEach(operation -> operation.failedWith(failed));
         }
     }
 
@@ -264,7 +282,7 @@ final class Batcher {
         private final int bytes;
         private final Consumer<Verdict> done;
         private final List<Address> tried = new ArrayList<>(0);
-        private Attempts attempts = calls.attempts(new RetryBudget());
+        private final Attempts attempts = calls.attempts(new RetryBudget());
         private boolean isTimed; // whether its timeout has begun
         private @Nullable Call call;
         private boolean isAborted;
@@ -305,13 +323,11 @@ final class Batcher {
             if (!isTimed) {
                 beginTimeout();
             }
-            return attempts.mayBeApplied() ? query.repeated() : query;
+            return (attempts.mayBeApplied() ? query.repeated() : query).delayedBy(attempts.waitedNanos());
         }
 
         void beginTimeout() {
-            int earlier = attempts.maybeApplied();
-            attempts = calls.attempts(new RetryBudget());
-            attempts.addMaybeApplied(earlier);
+            attempts.restart(System.nanoTime());
             isTimed = true;
         }
 
@@ -324,9 +340,22 @@ final class Batcher {
                 isTimed = false;
                 return;
             }
-            Verdict verdict = attempts.after(new Attempt.Answered(answer), System.nanoTime());
+            tried.add(node);
+            follow(attempts.after(new Attempt.Answered(answer), System.nanoTime()));
+        }
+
+        void failedWith(Attempts other) {
+            if (!isDone) {
+                follow(attempts.afterFailureOf(other, System.nanoTime()));
+            }
+        }
+
+        private void follow(Verdict verdict) {
             if (verdict instanceof Verdict.TryAgain again) {
-                tried.add(node);
+                if (attempts.isRoundFresh()) {
+                    tried.clear();
+                    isTimed = false;
+                }
                 calls.loop().schedule(this::enqueue, again.delayNanos(), TimeUnit.NANOSECONDS);
             } else {
                 end(verdict);

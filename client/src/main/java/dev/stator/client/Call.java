@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +37,13 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     private final Nodes nodes;
     private final EventLoop loop;
     private final Attempts attempts;
-    private final long start;
     private final long timeoutNanos;
     private final Consumer<Verdict> done;
 
     private final List<Address> tried = new ArrayList<>(2);
     private Address node;
+    private boolean isRetry;
+    private long roundBegun;
     private String path;
     private List<String> login = List.of();
     private boolean hasRenewedLogin;
@@ -57,7 +59,6 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         this.nodes = shared.nodes();
         this.loop = shared.loop();
         this.attempts = attempts;
-        this.start = System.nanoTime();
         this.timeoutNanos = shared.config().timeout().toNanos();
         this.done = done;
         this.node = first;
@@ -100,21 +101,37 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     private void tryAgain() {
+        isRetry = true;
         node = nodes.routing().choose(query.key(), tried);
         attempt();
     }
 
     private void attempt() {
-        if (!readLogin()) {
+        node = nodes.unheld(node);
+        if (isHeld() || !readLogin()) {
             return;
+        }
+        if (attempts.isRoundFresh()) {
+            tried.clear();
+            roundBegun = System.nanoTime();
         }
         tried.add(node);
         path = query.path();
         long lastWait = Attempts.lastWait(remaining());
         boolean needsAllTime = isWrite() && attempts.isLastChance(); // a deadline that is sent cannot be extended
-        long patience = Attempts.patience(timeoutNanos) * (isBatch() || attempts.hasAbandonedOne() ? 2 : 1);
-        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, patience));
+        long usualWait = Attempts.firstWait(timeoutNanos) * (isBatch() || attempts.hasAbandonedOne() ? 2 : 1);
+        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, usualWait));
         nodes.to(node).acquire(this);
+    }
+
+    /** Ends the attempt if its endpoint is held back; after a moment, so that a caller's loop does not spin. */
+    private boolean isHeld() {
+        Optional<Attempt.Held> hold = nodes.hold(node);
+        if (hold.isPresent()) {
+            stopTimer();
+            timer = loop.schedule(() -> decide(hold.get()), Attempts.PAUSE_NANOS_MIN, TimeUnit.NANOSECONDS);
+        }
+        return hold.isPresent();
     }
 
     /** Returns false if the headers for a gateway have no value, which ends the call. */
@@ -130,6 +147,11 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
 
     @Override
     public void ready(NodeConnections.Connection lent) {
+        if (isHeld()) {
+            NodeConnections pool = nodes.to(node);
+            loop.execute(() -> pool.release(lent)); // at once, it would recurse through the whole queue
+            return;
+        }
         connection = lent;
         lent.exchange().send(lent.context(), request(), this);
     }
@@ -141,7 +163,9 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     @Override
-    public void answered(Answer answer, boolean isReusable) {
+    public void answered(Answer received, boolean isReusable) {
+        Answer answer = NodeAnswers.checked(query, received);
+        nodes.heed(node, answer, System.nanoTime());
         nodes.clocks().heard(node, answer.header("stator-time"), System.nanoTime());
         NodeConnections.Connection used = connection;
         connection = null;
@@ -206,14 +230,14 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     private void waitedLong() {
         timer = null;
         long now = System.nanoTime();
-        boolean isOver = now - start >= timeoutNanos;
+        boolean isOver = attempts.remaining(now) == 0;
         NodeConnections.Connection used = connection;
         boolean isWorthWaiting = used == null && nodes.to(node).isServing();
         if (!isOver && (isWorthWaiting || !attempts.mayAbandon(now))) {
             wakeAfter(Attempts.lastWait(remaining()));
             return;
         }
-        String reason = "no answer in " + (now - start) / 1_000_000 + " ms";
+        String reason = "no answer in " + (now - roundBegun) / 1_000_000 + " ms";
         if (used == null) {
             nodes.to(node).forget(this);
             if (!isWorthWaiting) {
@@ -237,15 +261,15 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     private long remaining() {
-        return Math.max(0, timeoutNanos - (System.nanoTime() - start));
+        return attempts.remaining(System.nanoTime());
     }
 
     @SuppressWarnings("deprecation") // Netty 4.1 has no other way to leave out the validation, which WriteOptions does
     private DefaultFullHttpRequest request() {
         ByteBuf body = query.body().length == 0 ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(query.body());
         HttpHeaders headers = new DefaultHttpHeaders(false);
-        headers.set(HttpHeaderNames.HOST, node.toString());
-        add(headers, query.headers());
+        headers.set(HttpHeaderNames.HOST, node.authority());
+        add(headers, query.delayedBy(attempts.waitedNanos()).headers());
         add(headers, login);
         if (query.method() == HttpMethod.PUT || isBatch()) {
             headers.set(HttpHeaderNames.CONTENT_LENGTH, query.body().length);
@@ -262,11 +286,11 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
             long left = timerDue - System.nanoTime();
             headers.set(
                     "stator-timeout", Math.max(1, Math.max(left / 2, left - BATCH_ANSWER_NANOS) / 1_000_000) + "ms");
-        } else if (timeoutNanos != NODE_TIMEOUT_NANOS || tried.size() > 1) {
+        } else if (timeoutNanos != NODE_TIMEOUT_NANOS || isRetry) {
             headers.set("stator-timeout", Math.max(1, remaining() / 1_000_000) + "ms");
         }
         return new DefaultFullHttpRequest(
-                HttpVersion.HTTP_1_1, query.method(), path, body, headers, EmptyHttpHeaders.INSTANCE);
+                HttpVersion.HTTP_1_1, query.method(), node.path() + path, body, headers, EmptyHttpHeaders.INSTANCE);
     }
 
     private static void add(HttpHeaders headers, List<String> namesAndValues) {

@@ -4,10 +4,19 @@ import io.netty.channel.EventLoop;
 import java.util.random.RandomGenerator;
 
 /** What the calls of one client share. All methods run on one loop. */
-record Calls(ClientConfig config, Nodes nodes, EventLoop loop, RandomGenerator random) {
-    /** Returns the attempts of a request whose time begins now. */
+record Calls(ClientConfig config, Nodes nodes, EventLoop loop, RandomGenerator random, Outage outage) {
+    /** Returns the attempts of an operation whose time begins now. */
     Attempts attempts(RetryBudget budget) {
-        long deadline = System.nanoTime() + config.timeout().toNanos();
-        return new Attempts(deadline, nodes.routing().nodes().size(), budget, random);
+        return attempts(budget, outage);
+    }
+
+    /** Returns a single round of attempts, which says nothing of an outage: that of a batch, or of the ring. */
+    Attempts oneRound(RetryBudget budget) {
+        return attempts(budget, new Outage(Patience.NONE));
+    }
+
+    private Attempts attempts(RetryBudget budget, Outage known) {
+        return new Attempts(
+                System.nanoTime(), config.timeout().toNanos(), nodes.routing().countUp(), budget, random, known);
     }
 }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param isRingAware whether to send each key to an owner. The client then fetches the ring every 15 seconds. For a
  *     single request that does not pay: any node serves every key
  * @param credentials for a gateway in front of the store
+ * @param patience how long operations go on after their timeout; not at all by default
  */
 public record ClientConfig(
         List<Address> endpoints,
@@ -25,7 +26,8 @@ public record ClientConfig(
         Duration timeout,
         int connectionsPerNode,
         boolean isRingAware,
-        Credentials credentials) {
+        Credentials credentials,
+        Patience patience) {
     public static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
     public ClientConfig {
@@ -39,6 +41,17 @@ public record ClientConfig(
         if (connectionsPerNode < 1) {
             throw new IllegalArgumentException("connectionsPerNode must be positive: " + connectionsPerNode);
         }
+    }
+
+    /** Settings without patience. */
+    public ClientConfig(
+            List<Address> endpoints,
+            Optional<String> caPem,
+            Duration timeout,
+            int connectionsPerNode,
+            boolean isRingAware,
+            Credentials credentials) {
+        this(endpoints, caPem, timeout, connectionsPerNode, isRingAware, credentials, Patience.NONE);
     }
 
     /** Settings without credentials. */
@@ -63,7 +76,8 @@ public record ClientConfig(
 
     /** Returns settings that trust only the authorities in this PEM. */
     public ClientConfig withCa(String pem) {
-        return new ClientConfig(endpoints, Optional.of(pem), timeout, connectionsPerNode, isRingAware, credentials);
+        return new ClientConfig(
+                endpoints, Optional.of(pem), timeout, connectionsPerNode, isRingAware, credentials, patience);
     }
 
     /**
@@ -93,19 +107,24 @@ public record ClientConfig(
     }
 
     private ClientConfig with(Credentials more) {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, more);
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, more, patience);
     }
 
     public ClientConfig withTimeout(Duration newTimeout) {
-        return new ClientConfig(endpoints, caPem, newTimeout, connectionsPerNode, isRingAware, credentials);
+        return new ClientConfig(endpoints, caPem, newTimeout, connectionsPerNode, isRingAware, credentials, patience);
+    }
+
+    /** Returns settings for a job that rather waits for the store than fails. */
+    public ClientConfig withPatience(Patience newPatience) {
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, isRingAware, credentials, newPatience);
     }
 
     public ClientConfig withConnectionsPerNode(int connections) {
-        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware, credentials);
+        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware, credentials, patience);
     }
 
     /** Returns settings with which all requests go to the endpoints. */
     public ClientConfig withoutRing() {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, credentials);
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, credentials, patience);
     }
 }

@@ -13,9 +13,14 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +109,27 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
         if (!isReusable || waiting.isEmpty()) { // an answer without a request: close
             close(connection);
         }
-        waiting.ifPresent(l -> l.answered(new Answer(head.status().code(), headers, whole), isReusable));
+        waiting.ifPresent(l -> l.answered(decoded(new Answer(head.status().code(), headers, whole)), isReusable));
+    }
+
+    /** Nodes do not compress, but a proxy may, even unasked. Unlike Netty's decoder, Java's notices a missing end. */
+    private static Answer decoded(Answer answer) {
+        String coding = answer.header("content-encoding").strip().toLowerCase(Locale.ROOT);
+        if (coding.isEmpty() || coding.equals("identity") || answer.status() == 204 || answer.status() == 304) {
+            return answer;
+        }
+        InputStream coded = new ByteArrayInputStream(answer.body());
+        try (InputStream plain =
+                coding.endsWith("gzip") ? new GZIPInputStream(coded) : new InflaterInputStream(coded)) {
+            byte[] bytes = plain.readNBytes(ANSWER_BYTES_MAX);
+            if (plain.read() >= 0) {
+                throw new IOException("the answer is too long");
+            }
+            return answer.withBody(bytes);
+        } catch (IOException e) {
+            return answer.withBody(Query.NO_BODY)
+                    .withFlaw("something other than a node answered with a Content-Encoding that cannot be decoded");
+        }
     }
 
     private Optional<Listener> done() {

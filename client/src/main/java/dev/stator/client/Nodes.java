@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -18,11 +19,15 @@ final class Nodes {
     private static final long PROBE_MILLIS_MIN = 50;
     private static final long PROBE_MILLIS_MAX = 1_000;
 
+    /** An endpoint is asked again after this time at the latest, so that one wrong header does not end its use. */
+    private static final long HOLD_SECONDS_MAX = 300;
+
     private final Routing routing;
     private final EventLoop loop;
     private final Connecting.Means means;
     private final int connectionsPerNode;
     private final Map<Address, NodeConnections> connections = new HashMap<>();
+    private final Map<Address, Attempt.Held> holds = new HashMap<>();
     private final NodeClocks clocks = new NodeClocks();
     private final Set<Pending> calls = new HashSet<>();
     private boolean isClosed;
@@ -64,6 +69,38 @@ final class Nodes {
             to(node).dismiss(reason);
             probeAfter(node, PROBE_MILLIS_MIN);
         }
+    }
+
+    /**
+     * Holds back all requests to an endpoint if a gateway's answer has {@code Retry-After}. That of a node concerns one
+     * request: the node sheds a part of its load, or lacks the replicas of one key.
+     */
+    void heed(Address node, Answer answer, long now) {
+        long seconds = answer.isForeign() ? Math.min(HOLD_SECONDS_MAX, RetryAfter.seconds(answer)) : 0;
+        if (seconds > 0) {
+            Attempt.Held hold =
+                    new Attempt.Held(answer.status(), answer.reason(), now + TimeUnit.SECONDS.toNanos(seconds));
+            holds.merge(node, hold, (a, b) -> a.until() - b.until() > 0 ? a : b);
+        }
+    }
+
+    /** Returns why no request may go to this endpoint at present. */
+    Optional<Attempt.Held> hold(Address node) {
+        if (holds.isEmpty()) {
+            return Optional.empty();
+        }
+        long now = System.nanoTime();
+        holds.values().removeIf(hold -> now - hold.until() >= 0);
+        return Optional.ofNullable(holds.get(node));
+    }
+
+    /** Returns this node, or another one that is up if this one is held back. */
+    Address unheld(Address node) {
+        if (hold(node).isEmpty()) {
+            return node;
+        }
+        Address other = routing.choose(Optional.empty(), holds.keySet());
+        return routing.isDown(other) ? node : other;
     }
 
     /** Takes over a ring, and closes connections to nodes that are no longer members. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  */
 final class ProblemReader {
     private static final int REASON_CHARS_MAX = 300;
+    private static final int PAGE_BYTES_MAX = 16 << 10;
 
     private static final Pattern TITLE = Pattern.compile("<title>([^<]+)</title>");
 
@@ -24,19 +25,38 @@ final class ProblemReader {
         } else if (answer.status() == 403) {
             return "403 Forbidden: the gateway does not allow this request with these credentials";
         }
-        JsonNode problem = parse(answer);
+        JsonNode problem = answer.status() < 400 ? MissingNode.getInstance() : parse(answer);
         String detail = problem.path("detail").asText();
-        String title = problem.path("title").asText();
-        if (!detail.isEmpty()) {
-            return detail;
+        String said = detail.isEmpty() ? problem.path("title").asText() : detail;
+        String text = said.isEmpty() ? excerpt(answer) : said;
+        if (!answer.isForeign()) {
+            return said.isEmpty() ? "status " + answer.status() + (text.isEmpty() ? "" : ": " + text) : said;
         }
-        if (!title.isEmpty()) {
-            return title;
-        }
-        Matcher page = TITLE.matcher(answer.text());
-        String text = (page.find() ? page.group(1) : answer.text()).strip().replaceAll("\\s+", " ");
-        String excerpt = text.length() > REASON_CHARS_MAX ? text.substring(0, REASON_CHARS_MAX) + "…" : text;
-        return "status " + answer.status() + (excerpt.isEmpty() ? "" : ": " + excerpt);
+        String type = answer.header("content-type");
+        String target = answer.header("location").replaceFirst("[?#].*", ""); // a query may hold a secret
+        long wait = RetryAfter.seconds(answer);
+        return answer.flaw() + " (status " + answer.status() + ", " + (type.isEmpty() ? "no content type" : cut(type))
+                + (target.isEmpty() ? "" : ", a redirect to " + cut(target))
+                + (wait == 0 ? "" : ", retry after " + wait + " s") + ")"
+                + (text.isEmpty() ? "" : ": " + cut(text))
+                + (answer.status() < 500 && answer.status() != 429 ? "; check the endpoint and its gateway" : "");
+    }
+
+    /** Of an answer that is no error, only a title is shown: the rest may be data, or repeat the request's token. */
+    private static String excerpt(Answer answer) {
+        String start =
+                new String(answer.body(), 0, Math.min(answer.body().length, PAGE_BYTES_MAX), StandardCharsets.UTF_8);
+        Matcher page = TITLE.matcher(start);
+        return cut(page.find() ? page.group(1) : answer.status() < 400 ? "" : start);
+    }
+
+    private static String cut(String text) {
+        String line = text.replaceAll("[\\s\\p{Cc}]+", " ").strip();
+        return line.length() > REASON_CHARS_MAX ? line.substring(0, REASON_CHARS_MAX) + "…" : line;
+    }
+
+    static boolean isOfANode(Answer answer) {
+        return parse(answer).path("type").asText().startsWith("https://stator.dev/problems/");
     }
 
     /** Returns whether the node states that the write was not applied. Any other answer leaves that open. */
@@ -51,7 +71,7 @@ final class ProblemReader {
 
     /** Returns whether a node of the first releases refuses a key in the query, which it does not know. */
     static boolean saysUnknownQuery(Answer answer) {
-        JsonNode problem = parse(answer);
+        JsonNode problem = answer.status() < 400 ? MissingNode.getInstance() : parse(answer);
         return problem.path("type").asText().endsWith("/unknown-path")
                 || problem.path("detail").asText().equals("unknown query parameter 'key'");
     }

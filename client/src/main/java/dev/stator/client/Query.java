@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 record Query(Optional<Key> key, HttpMethod method, String path, List<String> headers, byte[] body) {
     static final byte[] NO_BODY = {};
+    private static final long TTL_MILLIS_MIN = 1_000;
 
     Query {
         Objects.requireNonNull(body, "the value is null");
@@ -30,6 +31,19 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
         List<String> more = new ArrayList<>(headers);
         Collections.addAll(more, "stator-retry", "true");
         return new Query(key, method, path, more, body);
+    }
+
+    /** Returns the same write with a TTL that is shorter by this time, so that its value expires as it would have. */
+    Query delayedBy(long nanos) {
+        for (int i = 0; nanos > 0 && i < headers.size(); i += 2) {
+            if (headers.get(i).equals("stator-ttl")) {
+                long millis = Long.parseLong(headers.get(i + 1).replace("ms", "")) - nanos / 1_000_000;
+                List<String> changed = new ArrayList<>(headers);
+                changed.set(i + 1, Math.max(TTL_MILLIS_MIN, millis) + "ms");
+                return new Query(key, method, path, changed, body);
+            }
+        }
+        return this;
     }
 
     static Query get(String path) {

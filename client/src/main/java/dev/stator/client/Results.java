@@ -37,7 +37,7 @@ final class Results {
         }
         Answer answer = taken(verdict).answer();
         Optional<Context> context = context(answer);
-        if (context.isEmpty()) {
+        if (context.isEmpty() || answer.isForeign()) {
             return new ReadResult.Failed(answer.status(), ProblemReader.of(answer));
         }
         return switch (answer.status()) {
@@ -64,7 +64,7 @@ final class Results {
         Verdict.Take take = taken(verdict);
         Answer answer = take.answer();
         int status = answer.status();
-        if (status == 200 || status == 204) {
+        if (status == 204 || status < 400 && answer.has("stator-write")) {
             String siblings = answer.header("stator-siblings");
             return new WriteResult.Written(
                     context(answer),
@@ -76,18 +76,23 @@ final class Results {
         // a gateway knows nothing of earlier attempts, and one of them may be among the versions that a 428 counts
         boolean mayDifferByAttempt =
                 status == 401 || status == 403 || status == 428 || !ProblemReader.saysNotApplied(answer);
-        if (take.attempts() > 1 && mayDifferByAttempt) {
+        boolean mayHideAResult = status < 400 || answer.isForeign() && !NodeAnswers.deniesWrite(answer);
+        if (mayHideAResult || take.attempts() > 1 && mayDifferByAttempt) {
             return new WriteResult.Unknown(status, ProblemReader.of(answer));
         }
-        return status == 412
+        return status == 412 && !answer.isForeign()
                 ? new WriteResult.ConditionFalse(ProblemReader.of(answer))
                 : new WriteResult.Refused(status, ProblemReader.of(answer));
     }
 
     static StatorClient.Fetched ofFetch(Verdict verdict) {
-        return verdict instanceof Verdict.GiveUp end
-                ? new StatorClient.Nothing(end.reason())
-                : new StatorClient.Page(taken(verdict).answer());
+        if (verdict instanceof Verdict.GiveUp end) {
+            return new StatorClient.Nothing(end.reason());
+        }
+        Answer answer = taken(verdict).answer();
+        return answer.isForeign() && answer.status() != 401 && answer.status() != 403
+                ? new StatorClient.Nothing(answer.reason())
+                : new StatorClient.Page(answer);
     }
 
     /** Returns the ring, or empty if the answer is none. Without a ring, keys go to any node, which serves them too. */

@@ -60,6 +60,10 @@ final class Routing {
         return down.contains(node);
     }
 
+    int countUp() {
+        return knownNodes.size() - down.size();
+    }
+
     /** Chooses the node for a request, with or without a key. */
     Address choose(Optional<Key> key, Collection<Address> tried) {
         if (key.isPresent() && ring.isPresent()) {

@@ -28,7 +28,7 @@ final class SendWindow {
 
     /** @param timeoutNanos the time for a request with all its attempts */
     SendWindow(long timeoutNanos) {
-        this.quickNanos = Attempts.patience(timeoutNanos) / 2;
+        this.quickNanos = Attempts.firstWait(timeoutNanos) / 2;
     }
 
     long limitBytes() {

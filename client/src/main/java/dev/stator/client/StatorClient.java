@@ -46,7 +46,8 @@ import java.util.function.Function;
  * returns a client whose methods block, and {@link #batching} one that sends its operations in batches.
  *
  * <p>Each key goes to its first owner that is up ({@link Routing}). Failed requests are retried ({@link Attempts}): a
- * write keeps its write id over all attempts, so that nodes recognise a repeated one.
+ * write keeps its write id over all attempts, so that nodes recognise a repeated one. Only the answer of a node
+ * is a result ({@link NodeAnswers}).
  */
 public final class StatorClient implements AutoCloseable {
     static final String GIVEN_UP = "the caller cancelled the request";
@@ -85,7 +86,10 @@ public final class StatorClient implements AutoCloseable {
                 new Routing(config.endpoints()),
                 new Connecting.Means(loop, bootstrap, names, tls),
                 config.connectionsPerNode());
-        this.calls = new Calls(config, nodes, loop, new SplittableRandom(seed));
+        Patience patience = config.patience();
+        Consumer<String> warn = line -> later(() -> patience.warn().accept(line)); // its exception must end no call
+        Outage outage = new Outage(new Patience(patience.limit(), warn));
+        this.calls = new Calls(config, nodes, loop, new SplittableRandom(seed), outage);
         this.batching = new BatchingClient(this, new Batcher(calls, () -> true));
     }
 
@@ -212,10 +216,10 @@ public final class StatorClient implements AutoCloseable {
     /** The result of {@link #fetch}: a {@link Page}, or {@link Nothing}. */
     public sealed interface Fetched {}
 
-    /** An answer of any status. */
+    /** A node's answer of any status, or a gateway's 401 or 403. */
     public record Page(Answer answer) implements Fetched {}
 
-    /** No node answered. */
+    /** No node answered, though something else may have. */
     public record Nothing(String reason) implements Fetched {}
 
     /** Returns a client whose methods block. */
@@ -298,7 +302,7 @@ public final class StatorClient implements AutoCloseable {
     }
 
     private <R> CompletableFuture<R> send(Query query, Function<Verdict, R> result, Executor completer) {
-        return start(done -> begin(query, done), result, completer);
+        return start(done -> begin(query, calls.attempts(budget), done), result, completer);
     }
 
     /** @param work runs on the loop, and reports its end to the consumer that it gets */
@@ -378,16 +382,15 @@ public final class StatorClient implements AutoCloseable {
         }
     }
 
-    private Call begin(Query query, Consumer<Verdict> done) {
+    private Call begin(Query query, Attempts attempts, Consumer<Verdict> done) {
         budget.earn();
-        Call call =
-                new Call(calls, query, nodes.routing().choose(query.key(), List.of()), calls.attempts(budget), done);
+        Call call = new Call(calls, query, nodes.routing().choose(query.key(), List.of()), attempts, done);
         call.run();
         return call;
     }
 
     private void refreshRing() {
-        begin(Query.get("/v1/ring?owners=true"), verdict -> {
+        begin(Query.get("/v1/ring?owners=true"), calls.oneRound(budget), verdict -> {
             boolean isKnown = Results.ringIn(verdict).map(this::adopted).orElse(false);
             if (!ringKnown.isDone()) {
                 callbacks.execute(() -> ringKnown.complete(isKnown));

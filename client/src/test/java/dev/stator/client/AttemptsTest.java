@@ -135,7 +135,7 @@ class AttemptsTest {
     }
 
     private Attempts attempts() {
-        return new Attempts(DEADLINE, 3, budget, new SplittableRandom(7));
+        return new Attempts(0, DEADLINE, 3, budget, new SplittableRandom(7), new Outage(Patience.NONE));
     }
 
     private static Attempt answered(int status, String problem) {

@@ -109,8 +109,13 @@ class CallerTest {
     }
 
     @Test
-    void anyUrlOfANodeIsItsAddress() {
-        assertThat(Address.parse("https://localhost/cart")).isEqualTo(new Address("localhost", 8443));
+    void pathOfAUrlCountsUnlessItIsOfTheApi() {
+        for (String path : List.of("", "/", "/v1", "/v1/", "/v1/keys", "/v1/keys/a", "/?a=b")) {
+            assertThat(Address.parse("https://localhost" + path)).isEqualTo(new Address("localhost", 8443));
+        }
+        for (String path : List.of("/cart", "/v1/cart", "/api/v1", "/a%20b")) {
+            assertThat(Address.parse("localhost" + path + "/")).isEqualTo(new Address("localhost", 8443, path));
+        }
     }
 
     private ClientConfig config() {

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -67,6 +68,32 @@ final class FakeNode implements AutoCloseable {
         return (exchange, asked) -> send(exchange, status, "application/problem+json", json);
     }
 
+    /** Answers as a gateway does by itself, with these names and values of headers. */
+    static Script foreign(int status, String body, String... headers) {
+        return foreign(status, body.getBytes(StandardCharsets.UTF_8), headers);
+    }
+
+    static Script foreign(int status, byte[] body, String... headers) {
+        return (exchange, asked) -> {
+            for (int i = 0; i < headers.length; i += 2) {
+                exchange.getResponseHeaders().set(headers[i], headers[i + 1]);
+            }
+            boolean isBare = status == 204 || status == 304 || body.length == 0;
+            exchange.sendResponseHeaders(status, isBare ? -1 : body.length);
+            if (!isBare) {
+                exchange.getResponseBody().write(body);
+            }
+            exchange.close();
+        };
+    }
+
+    /** Gives these answers in turn, and then the last one for ever. */
+    static Script inTurn(Script... scripts) {
+        AtomicInteger next = new AtomicInteger();
+        return (exchange, asked) ->
+                scripts[Math.min(scripts.length - 1, next.getAndIncrement())].answer(exchange, asked);
+    }
+
     static Script breaksOff() {
         return (exchange, asked) -> exchange.close();
     }
@@ -110,6 +137,10 @@ final class FakeNode implements AutoCloseable {
     /** Returns the requests for keys, without those for the ring. */
     List<Asked> asked() {
         return asked.stream().filter(one -> one.path().startsWith("/v1/keys/")).toList();
+    }
+
+    List<Asked> all() {
+        return List.copyOf(asked);
     }
 
     List<Asked> batches() {

@@ -67,7 +67,7 @@ class SendWindowTest {
             }
             Sent sent = underWay.remove();
             now = sent.answered();
-            assertThat(now - sent.request().begun()).isLessThanOrEqualTo(Attempts.patience(TIMEOUT));
+            assertThat(now - sent.request().begun()).isLessThanOrEqualTo(Attempts.firstWait(TIMEOUT));
             window.end(sent.request(), ANSWERED, now);
         }
 

@@ -3,7 +3,6 @@ package dev.stator.cli.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.data.KeyPages;
-import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.Shown;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
@@ -49,7 +48,12 @@ public record Source(StatorClient client, String name, String clusterId, int ran
 
     /** Names the unreachable nodes if they are at least W: only then can a write be on them alone. */
     Optional<String> absentWriteQuorum() throws IOException {
-        Answer answer = answer(client, "/v1/ring");
+        StatorClient.Fetched fetched = fetch(client, "/v1/ring");
+        if (fetched instanceof StatorClient.Nothing nothing) {
+            return Optional.of("the ring cannot be read (" + Shown.all(nothing.reason())
+                    + ") and nodes may have been unreachable");
+        }
+        Answer answer = ((StatorClient.Page) fetched).answer();
         JsonNode ring = JSON.readTree(answer.status() == 200 ? answer.text() : "{}");
         List<String> absent = new ArrayList<>();
         for (JsonNode member : ring.path("members")) {
@@ -72,10 +76,16 @@ public record Source(StatorClient client, String name, String clusterId, int ran
     }
 
     private static Answer answer(StatorClient client, String path) throws IOException {
+        StatorClient.Fetched fetched = fetch(client, path);
+        if (fetched instanceof StatorClient.Nothing nothing) {
+            throw new IOException("the store does not answer: " + Shown.all(nothing.reason()));
+        }
+        return ((StatorClient.Page) fetched).answer();
+    }
+
+    private static StatorClient.Fetched fetch(StatorClient client, String path) throws IOException {
         try {
-            return KeyPages.answer(client, path, client.fetch(path));
-        } catch (ListingFailed e) {
-            throw new IOException("the store does not answer: " + e.reason(), e);
+            return client.blocking().fetch(path);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

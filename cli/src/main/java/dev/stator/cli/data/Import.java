@@ -30,7 +30,6 @@ import java.util.function.Supplier;
  *   <li>It gets the key, and decides by {@link StoredKey#importing}.
  *   <li>It puts each version with the context of that get, the newest last. So several versions stay several, and a
  *       write that others do meanwhile is not replaced.
- *   <li>A put that may have been done is sent again, as the same write: one that can be read may be on one disk only.
  * </ol>
  *
  * <p>A write id is a hash of context and version. So a put that is repeated, in this run or in the next one after an
@@ -42,19 +41,17 @@ public final class Import {
     private final BatchingClient client;
     private final boolean replaces;
     private final ProgressLine progress;
-    private final Batch batch;
+    private final Batch batch = new Batch();
     private final SeenKeys seen = new SeenKeys();
 
     /**
      * @param replaces whether values of the file replace newer ones of the store
      * @param progress gets a line to show, now and then
-     * @param warn gets a line when the store is unavailable
      */
-    public Import(StatorClient client, boolean replaces, Consumer<String> progress, Consumer<String> warn) {
+    public Import(StatorClient client, boolean replaces, Consumer<String> progress) {
         this.client = client.batching();
         this.replaces = replaces;
         this.progress = new ProgressLine(progress);
-        this.batch = new Batch(warn);
     }
 
     /** @throws IOException if the rest of the file cannot be read. {@link #end} still reports what was done */
@@ -116,11 +113,10 @@ public final class Import {
         batch.add(place, bytes, new KeyImport(entry));
     }
 
-    /** The work on one key. Its tries follow one another. */
+    /** The work on one key. */
     private final class KeyImport implements Supplier<CompletableFuture<KeyResult>> {
         private final Line.Entry entry;
         private final Deque<Version> unwritten = new ArrayDeque<>();
-        private Optional<Context> sentWith = Optional.empty();
 
         KeyImport(Line.Entry entry) {
             this.entry = entry;
@@ -128,9 +124,7 @@ public final class Import {
 
         @Override
         public CompletableFuture<KeyResult> get() {
-            return sentWith.isPresent()
-                    ? putAll(sentWith.get())
-                    : client.get(entry.key()).thenCompose(this::decide);
+            return client.get(entry.key()).thenCompose(this::decide);
         }
 
         private CompletableFuture<KeyResult> decide(ReadResult read) {
@@ -139,7 +133,6 @@ public final class Import {
                 ReadResult.Failed failed = (ReadResult.Failed) read;
                 return CompletableFuture.completedFuture(KeyResult.ofFailure(failed.status(), failed.reason()));
             }
-            unwritten.clear();
             entry.versions().stream()
                     .filter(version -> !version.isExpired(Instant.now()))
                     .sorted(Comparator.comparing(version -> version.modified().orElse(Instant.EPOCH)))
@@ -153,7 +146,7 @@ public final class Import {
         }
 
         private CompletableFuture<KeyResult> putAll(Context seenBefore) {
-            unwritten.removeIf(version -> version.isExpired(Instant.now())); // since the last try
+            unwritten.removeIf(version -> version.isExpired(Instant.now())); // while earlier ones were written
             Version version = unwritten.peek();
             if (version == null) {
                 return CompletableFuture.completedFuture(KeyResult.Done.WRITTEN);
@@ -165,9 +158,6 @@ public final class Import {
                 return CompletableFuture.completedFuture(new KeyResult.Refused(String.valueOf(e.getMessage())));
             }
             return client.put(entry.key(), version.value(), options).thenCompose(result -> {
-                if (!(result instanceof WriteResult.NotApplied)) {
-                    sentWith = Optional.of(seenBefore);
-                }
                 if (result instanceof WriteResult.Written) {
                     unwritten.remove();
                     return putAll(seenBefore);

@@ -15,16 +15,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
  * Lists the keys of a store, page by page, as JSON Lines of {@code GET /v1/keys}. The next page is fetched while the
- * caller works on the present one.
+ * caller works on the present one. The client has checked that a page is whole and comes from a node.
  */
 public final class KeyPages {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int TRIES_MAX = 6;
-    private static final long FIRST_PAUSE_MILLIS = 200;
     private static final byte[] CURSOR_START = "{\"after\"".getBytes(StandardCharsets.UTF_8);
 
     /** After a longer page, which has a large key, the next one is not fetched ahead. */
@@ -128,7 +127,16 @@ public final class KeyPages {
 
     /** The same as {@link #take}, without decoding the lines. */
     public Page takeBytes() throws ListingFailed, IOException, InterruptedException {
-        Answer answer = answer(client, nextPath(), ahead.orElseGet(() -> client.fetch(nextPath())));
+        StatorClient.Fetched fetched;
+        try {
+            fetched = ahead.orElseGet(() -> client.fetch(nextPath())).get(); // unlike join, an interrupt ends it
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the answer cannot be read", e.getCause());
+        }
+        if (fetched instanceof StatorClient.Nothing nothing) {
+            throw new ListingFailed(Shown.all(nothing.reason()));
+        }
+        Answer answer = ((StatorClient.Page) fetched).answer();
         if (answer.status() != 200) {
             throw new ListingFailed(Shown.all(answer.reason()));
         }
@@ -163,24 +171,6 @@ public final class KeyPages {
         return path
                 + (after.isEmpty() ? "" : "&after=" + encoded(after))
                 + (limit < LIMIT_DEFAULT ? "&limit=" + limit : "");
-    }
-
-    /**
-     * Waits for an answer of any status, and asks again, with growing pauses, while no node gives one.
-     *
-     * @param first the request that has been sent
-     */
-    public static Answer answer(StatorClient client, String path, CompletableFuture<StatorClient.Fetched> first)
-            throws ListingFailed, InterruptedException {
-        StatorClient.Fetched fetched = first.join();
-        for (int tries = 0; fetched instanceof StatorClient.Nothing nothing; tries++) {
-            if (tries == TRIES_MAX) {
-                throw new ListingFailed(nothing.reason());
-            }
-            Thread.sleep(FIRST_PAUSE_MILLIS << tries);
-            fetched = client.fetch(path).join();
-        }
-        return ((StatorClient.Page) fetched).answer();
     }
 
     /** Reads the key of a line. */

@@ -18,10 +18,7 @@ sealed interface KeyResult {
     /** The store refuses this key or value, now and later. */
     record Refused(String reason) implements KeyResult {}
 
-    /** A gateway does not accept the credentials. */
-    record Denied(String reason) implements KeyResult {}
-
-    /** The store cannot serve at present. The same may succeed later. */
+    /** The store cannot serve at present, or a gateway does not lead to it. The same may succeed later. */
     record Unavailable(String reason) implements KeyResult {}
 
     /** @param done the result of a write that was done */
@@ -42,9 +39,9 @@ sealed interface KeyResult {
 
     /** @param status of a failed request; 0 without an answer */
     static KeyResult ofFailure(int status, String reason) {
-        if (status == 401 || status == 403) {
-            return new Denied(reason);
-        }
-        return status >= 400 && status < 500 && status != 429 ? new Refused(reason) : new Unavailable(reason);
+        return switch (status) {
+            case 400, 413, 414, 415, 428, 431 -> new Refused(reason);
+            default -> new Unavailable(reason);
+        };
     }
 }

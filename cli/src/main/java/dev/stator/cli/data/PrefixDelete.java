@@ -35,11 +35,9 @@ public final class PrefixDelete {
      * Deletes the keys, also those that were written since they were counted.
      *
      * @param expected how many there were
-     * @param warn gets a line when the store is unavailable
      */
-    public BatchReport run(long expected, Consumer<String> warn)
-            throws ListingFailed, IOException, InterruptedException {
-        Batch batch = new Batch(warn);
+    public BatchReport run(long expected) throws ListingFailed, IOException, InterruptedException {
+        Batch batch = new Batch();
         ProgressLine progress = new ProgressLine(show);
         KeyPages pages = new KeyPages(client, prefix, false);
         while (!pages.isEnd() && !batch.isStopped()) {

@@ -14,6 +14,7 @@ final class Headers {
     static final AsciiString TIMEOUT = AsciiString.cached("stator-timeout");
     static final AsciiString DEADLINE = AsciiString.cached("stator-deadline");
     static final AsciiString TIME = AsciiString.cached("stator-time");
+    static final AsciiString PAGE_BYTES = AsciiString.cached("stator-page-bytes");
     static final AsciiString IGNORED = AsciiString.cached("stator-ignored");
     static final AsciiString PREFER = AsciiString.cached("prefer");
     static final AsciiString PREFERENCE_APPLIED = AsciiString.cached("preference-applied");
