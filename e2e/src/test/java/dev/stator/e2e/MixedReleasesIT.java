@@ -2,6 +2,8 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +38,13 @@ class MixedReleasesIT {
     @TempDir
     private Path directory;
 
+    Release release() {
+        return Release.LAST;
+    }
+
     @Test
     void storeServesWhileItsNodesAreUpgradedOneByOneAndLosesNothing() throws Exception {
-        Shell released = Shell.in(directory, Release.LAST.built());
+        Shell released = Shell.in(directory, release().built());
         Path javaOptions = Files.createFile(directory.resolve("java-options"));
         released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
         try (Cluster cluster = Cluster.up(released, directory, FOUR);
@@ -72,7 +79,8 @@ class MixedReleasesIT {
 
     @Test
     void clientKeepsEveryPublicMemberOfTheRelease() throws Exception {
-        assertThat(publicMembers(Path.of(".."))).containsAll(publicMembers(Release.LAST.built()));
+        assertThat(publicMembers(Path.of("..")))
+                .containsAll(publicMembers(release().built()));
     }
 
     /** Returns a line for each public type and member of the client, with its class. */
@@ -93,8 +101,36 @@ class MixedReleasesIT {
     }
 
     @Test
+    void resourceKeepsEveryFieldOfTheRelease() throws Exception {
+        assertThat(resourceFields(Path.of("..")))
+                .containsAll(resourceFields(release().built()));
+    }
+
+    /** Returns a line for each field of a KeyValueStore with its type, and for each value of an enumeration. */
+    private static List<String> resourceFields(Path checkout) throws IOException {
+        JsonNode definition = new YAMLMapper()
+                .readTree(
+                        checkout.resolve("crds/keyvaluestores.stator.dev.yaml").toFile());
+        List<String> fields = new ArrayList<>();
+        addFields("", definition.at("/spec/versions/0/schema/openAPIV3Schema"), fields);
+        assertThat(fields).contains(".spec.nodePools[].replicas: integer");
+        return fields;
+    }
+
+    private static void addFields(String path, JsonNode schema, List<String> fields) {
+        fields.add(path + ": " + schema.path("type").asText());
+        schema.path("enum").forEach(value -> fields.add(path + " = " + value));
+        schema.path("properties")
+                .properties()
+                .forEach(field -> addFields(path + "." + field.getKey(), field.getValue(), fields));
+        if (schema.has("items")) {
+            addFields(path + "[]", schema.get("items"), fields);
+        }
+    }
+
+    @Test
     void storeGoesBackToTheReleaseAndIndexesWhatThatHasWritten() throws Exception {
-        Shell released = Shell.in(directory, Release.LAST.built());
+        Shell released = Shell.in(directory, release().built());
         Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
         String data = Cluster.dataIn(directory).toString();
         Map<String, byte[]> written = new TreeMap<>();
@@ -140,7 +176,7 @@ class MixedReleasesIT {
 
     @Test
     void linkedStoresExchangeWritesAndDeletesBeforeAndAfterTheSecondIsUpgraded() throws Exception {
-        Shell released = Shell.in(directory, Release.LAST.built());
+        Shell released = Shell.in(directory, release().built());
         Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
         Files.writeString(directory.resolve("store.yaml"), TWO);
         try (Cluster eu = Cluster.in(today, directory + "/.stator/cart-eu");
@@ -201,7 +237,7 @@ class MixedReleasesIT {
         }
     }
 
-    /** Nodes of the release know no batches, and get single requests. */
+    /** Nodes of a release without batches get single requests. */
     private void assertBatches(StatorClient writer, StatorClient reader) throws InterruptedException {
         Map<Key, byte[]> values = new HashMap<>();
         random.longs(300).mapToObj(number -> Key.of("batched/" + number)).forEach(key -> values.put(key, key.bytes()));

@@ -9,7 +9,8 @@ import java.nio.file.Path;
 /** A released version, from the history of this repository. */
 public record Release(String commit) {
     public static final Release FIRST = new Release("18b957b");
-    static final Release LAST = new Release("139007c");
+    static final Release THIRD = new Release("139007c");
+    static final Release LAST = new Release("1600f8c");
 
     private static final int BUILD_SECONDS_MAX = 900;
 

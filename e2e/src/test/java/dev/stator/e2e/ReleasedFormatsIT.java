@@ -13,10 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,25 +32,36 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Opens data directories that released versions have written. The folder {@code released} has an archive per version,
  * with a folder per cluster: {@code store.yaml}; {@code data}, the directory as {@code stator down} left it; and {@code
  * keys.json}, every key with its values in hexadecimal, or the SHA-256 of a value. A deleted key has no values.
- * A cluster may also have {@code export.jsonl.zst}, as {@code stator export} wrote it.
+ * The field {@code expires} of a key maps each value with a TTL to its expiry time. A cluster may also have {@code
+ * export.jsonl.zst}, as {@code stator export} wrote it, and {@code backups}, as {@code stator backup} wrote it.
  */
 @Tag("faults")
 class ReleasedFormatsIT {
     private static final Path RELEASED = Path.of("src", "test", "resources", "released");
     private static final HexFormat HEX = HexFormat.of();
 
+    /** The header of a read names an expiry time in whole seconds. */
+    private static final Duration HEADER_DRIFT = Duration.ofSeconds(1);
+
+    /** A put with a TTL moves the expiry time by as long as the put takes. */
+    private static final Duration PUT_DRIFT = Duration.ofMinutes(1);
+
+    private static final Duration ABOUT_NOW = Duration.ofMinutes(2);
+
     @TempDir
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"18b957b", "4f0c7bd", "139007c"})
+    @ValueSource(strings = {"18b957b", "4f0c7bd", "139007c", "1600f8c"})
     void keysOfEveryReleasedVersionKeepTheirValues(String version) throws Exception {
         unpack(version);
 
         for (String name : List.of("sib", "lww")) {
             Path folder = directory.resolve(name);
             try (Cluster cluster = Cluster.up(folder, Files.readString(folder.resolve("store.yaml")))) {
-                assertThat(differences(cluster, expectedIn(folder))).as(name).isEmpty();
+                assertThat(differences(cluster, expectedIn(folder), HEADER_DRIFT))
+                        .as(name)
+                        .isEmpty();
             }
         }
     }
@@ -58,7 +73,28 @@ class ReleasedFormatsIT {
         try (Cluster cluster = Cluster.up(directory, "")) {
             cluster.stator("import", "sib/export.jsonl.zst").orFail();
 
-            assertThat(differences(cluster, expectedIn(directory.resolve("sib"))))
+            assertThat(differences(cluster, expectedIn(directory.resolve("sib")), PUT_DRIFT))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void backupOfAReleasedVersionIsListedVerifiedAndRestored() throws Exception {
+        unpack("1600f8c");
+        Shell shell = Shell.in(directory);
+
+        assertThat(shell.stator("backup", "--to", "sib/backups", "--list")
+                        .orFail()
+                        .out())
+                .containsPattern("sib-20261226T205414Z .*\\bcomplete\\b");
+        assertThat(shell.stator("restore", "--from", "sib/backups", "--verify")
+                        .orFail()
+                        .out())
+                .contains("272 keys");
+        try (Cluster cluster = Cluster.up(shell, directory, "")) {
+            cluster.stator("restore", "--from", "sib/backups").orFail();
+
+            assertThat(differences(cluster, expectedIn(directory.resolve("sib")), PUT_DRIFT))
                     .isEmpty();
         }
     }
@@ -76,7 +112,8 @@ class ReleasedFormatsIT {
     }
 
     /** Asks each node for its share of the keys. */
-    private static Map<String, String> differences(Cluster cluster, JsonNode expected) throws InterruptedException {
+    private static Map<String, String> differences(Cluster cluster, JsonNode expected, Duration drift)
+            throws InterruptedException {
         Map<String, String> differences = new TreeMap<>();
         List<Cluster.Node> nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
@@ -85,7 +122,7 @@ class ReleasedFormatsIT {
                 for (String key : keys(expected)) {
                     if (Math.floorMod(key.hashCode(), nodes.size()) == share) {
                         ReadResult read = client.blocking().get(Key.of(key));
-                        if (!isAsItWas(read, expected.get(key))) {
+                        if (!isAsItWas(read, expected.get(key), drift)) {
                             differences.put(key, read.toString());
                         }
                     }
@@ -101,14 +138,27 @@ class ReleasedFormatsIT {
         return keys;
     }
 
-    private static boolean isAsItWas(ReadResult read, JsonNode expected) {
+    /** A value that expires about now may be there or not. */
+    private static boolean isAsItWas(ReadResult read, JsonNode expected, Duration drift) {
+        Instant now = Instant.now();
+        return isAsAt(now.minus(ABOUT_NOW), read, expected, drift)
+                || isAsAt(now.plus(ABOUT_NOW), read, expected, drift);
+    }
+
+    private static boolean isAsAt(Instant time, ReadResult read, JsonNode expected, Duration drift) {
+        List<String> alive = values(expected).stream()
+                .filter(value -> expiry(expected, value).map(time::isBefore).orElse(true))
+                .toList();
         if (read instanceof ReadResult.Found found) {
+            String value = HEX.formatHex(found.value());
             boolean isSameType =
                     !expected.has("type") || expected.get("type").asText().equals(found.contentType());
             boolean isSameValue = expected.has("sha256")
                     ? expected.get("sha256").asText().equals(sha256(found.value()))
-                    : values(expected).equals(List.of(HEX.formatHex(found.value())));
-            return isSameType && isSameValue;
+                    : alive.equals(List.of(value));
+            Optional<Instant> expires =
+                    found.expires().map(text -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
+            return isSameType && isSameValue && isSame(expires, expiry(expected, value), drift);
         }
         if (read instanceof ReadResult.Siblings siblings) {
             List<String> versions = siblings.versions().stream()
@@ -116,17 +166,29 @@ class ReleasedFormatsIT {
                     .map(HEX::formatHex)
                     .sorted()
                     .toList();
-            return values(expected).equals(versions);
+            return alive.equals(versions)
+                    && siblings.versions().stream()
+                            .allMatch(each ->
+                                    isSame(each.expires(), expiry(expected, HEX.formatHex(each.value())), drift));
         }
-        return read instanceof ReadResult.NotFound
-                && expected.has("values")
-                && values(expected).isEmpty();
+        return read instanceof ReadResult.NotFound && expected.has("values") && alive.isEmpty();
     }
 
     private static List<String> values(JsonNode expected) {
         List<String> values = new ArrayList<>();
         expected.path("values").forEach(value -> values.add(value.asText()));
         return values.stream().sorted().toList();
+    }
+
+    private static Optional<Instant> expiry(JsonNode expected, String value) {
+        return Optional.ofNullable(expected.path("expires").get(value)).map(time -> Instant.parse(time.asText()));
+    }
+
+    private static boolean isSame(Optional<Instant> actual, Optional<Instant> expected, Duration drift) {
+        if (actual.isEmpty() || expected.isEmpty()) {
+            return actual.equals(expected);
+        }
+        return Duration.between(actual.get(), expected.get()).abs().compareTo(drift) <= 0;
     }
 
     private static String sha256(byte[] value) {
