@@ -20,8 +20,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChartTest {
     private static final Path CHART = Path.of("../charts/stator");
@@ -206,6 +209,46 @@ class ChartTest {
                 .extracting(variable -> variable.get("value").asText())
                 .containsExactly(
                         "registry.example.com/team/stator-node:1.2.3", "registry.example.com/team/stator-cli:1.2.3");
+    }
+
+    /** Flux appends "+" and a digest to the version of a chart. The long versions are cut after ".", "-" and "+". */
+    @ParameterizedTest
+    @CsvSource({
+        "1.2.3+4f2a9c1d07be, 1.2.3_4f2a9c1d07be",
+        "1.2.3+012345678901234567890123456789012345678901234567a.bcdefg-hi, 1.2.3_0123456789",
+        "1.2.3-a12345678901234567890123456789012345678901234567a--bcdef+gh, 1.2.3-a123456789"
+    })
+    void versionWithBuildMetadataGivesValidLabelsAndTags(String version, String start, @TempDir Path directory)
+            throws IOException {
+        List<JsonNode> objects = documents(new Helm(copyWithVersion(version, directory))
+                .template()
+                .withName("stator")
+                .set("monitoring.podMonitor", true)
+                .call());
+
+        List<JsonNode> labels = objects.stream()
+                .flatMap(object -> object.findParents("helm.sh/chart").stream())
+                .toList();
+        assertThat(labels).isNotEmpty().allSatisfy(each -> {
+            assertThat(texts(each)).allMatch(value -> value.matches("\\p{Alnum}([-.\\w]{0,61}\\p{Alnum})?"));
+            assertThat(each.get("helm.sh/chart").asText()).startsWith("stator-" + start);
+            assertThat(each.get("app.kubernetes.io/version").asText()).startsWith(start);
+        });
+        for (String image : List.of("operator", "node", "cli")) {
+            assertThat(objects.toString()).contains("\"stator-" + image + ":" + version.replace('+', '_') + "\"");
+        }
+    }
+
+    private static Path copyWithVersion(String version, Path directory) throws IOException {
+        Path copy = directory.resolve("stator");
+        try (Stream<Path> files = Files.walk(CHART)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(CHART.relativize(file)));
+            }
+        }
+        Path chart = copy.resolve("Chart.yaml");
+        Files.writeString(chart, Files.readString(chart).replaceFirst("&version .*", "&version " + version));
+        return copy;
     }
 
     @Test
