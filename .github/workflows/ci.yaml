@@ -26,7 +26,7 @@ jobs:
         distribution: temurin
         java-version: 17
         cache: maven
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
     # .ci/run installs promtool from a package of Debian 12, which Ubuntu divides differently.
     - name: Install promtool
       run: sudo apt-get update -qq && sudo apt-get install -qq --no-install-recommends prometheus
@@ -35,7 +35,7 @@ jobs:
       run: |
         git config --global --add safe.directory "$PWD"
         sudo -E env "PATH=$PATH" "MAVEN_ARGS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       if: failure()
       with:
         name: test-reports
