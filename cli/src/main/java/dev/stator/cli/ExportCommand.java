@@ -3,10 +3,12 @@ package dev.stator.cli;
 import dev.stator.cli.data.DraftFile;
 import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
+import dev.stator.cli.data.LocalPaths;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +40,7 @@ final class ExportCommand extends Subcommand {
             paramLabel = "FILE",
             description = "Write to this file; .gz and .zst are compressed. It appears when it is"
                     + " complete (default: standard output).")
-    private @Nullable Path file;
+    private @Nullable String file;
 
     @Mixin
     private StoreOption store = new StoreOption();
@@ -46,16 +48,29 @@ final class ExportCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         Keys.requireReadable("--prefix", prefix);
+        Optional<Path> target = target();
         try (StatorClient client = StoreOption.open(store.patient(store.config().withoutRing()))) {
             KeyPages pages = new KeyPages(client, prefix, true);
-            if (file == null || file.toString().matches("-|/dev/stdout")) {
+            if (target.isEmpty()) {
                 KeysCommand.print(pages, KeyPages.Format.EXPORT, terminal());
             } else {
-                long count = write(pages, file);
+                long count = write(pages, target.get());
                 terminal().endProgress();
-                terminal().out().println(Keys.counted(count) + " in " + file);
+                terminal().out().println(Keys.counted(count) + " in " + target.get());
             }
             return 0;
+        }
+    }
+
+    /** Returns the file to write; empty for standard output. */
+    private Optional<Path> target() throws Misuse {
+        try {
+            return Optional.ofNullable(file)
+                    .filter(text -> !text.strip().matches("-|/dev/stdout"))
+                    .map(text -> LocalPaths.parse(
+                            text, "file", "An export goes to a local file, or to standard output for a pipe."));
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
         }
     }
 

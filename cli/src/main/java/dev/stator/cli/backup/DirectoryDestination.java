@@ -1,5 +1,6 @@
 package dev.stator.cli.backup;
 
+import dev.stator.cli.data.PrivateFiles;
 import dev.stator.cli.local.Failure;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -17,17 +18,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Keeps backups in a directory. A draft is a file beside its target, and is published by renaming it. */
+/**
+ * Keeps backups in a directory. A draft is a file beside its target, and is published by renaming it. Only the user may
+ * read new files and folders; existing folders keep their modes.
+ */
 final class DirectoryDestination implements Destination {
     static final String DRAFT_ENDING = ".draft";
 
     private final Path root;
 
     DirectoryDestination(Path root) {
-        this.root = root;
+        Path absolute = root.toAbsolutePath();
+        // A .. stays, since the name before it may be a symbolic link.
+        this.root = absolute.toString().contains("/..") ? absolute : absolute.normalize();
     }
 
     /** Leaves symbolic links out, so that no backup is deleted through one. */
@@ -85,7 +92,7 @@ final class DirectoryDestination implements Destination {
 
     @Override
     public Draft create(String name) throws IOException {
-        Path target = root.resolve(name).toAbsolutePath();
+        Path target = root.resolve(name);
         try {
             createDirectory(target.resolveSibling(""));
             return new DraftBeside(target);
@@ -98,7 +105,7 @@ final class DirectoryDestination implements Destination {
         Path parent = directory.getParent();
         if (parent != null && !Files.isDirectory(directory)) {
             createDirectory(parent);
-            Files.createDirectories(directory);
+            Files.createDirectories(directory, PrivateFiles.directoryMode(directory));
             sync(parent);
         }
     }
@@ -146,7 +153,10 @@ final class DirectoryDestination implements Destination {
         DraftBeside(Path target) throws IOException {
             this.target = target;
             this.draft = target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + DRAFT_ENDING);
-            this.file = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            this.file = FileChannel.open(
+                    draft,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PrivateFiles.fileMode(draft));
         }
 
         @Override

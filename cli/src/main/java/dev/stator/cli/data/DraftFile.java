@@ -12,7 +12,8 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * A file that gets its name when it is complete, so that an interrupted export does not look like a whole one. A pipe
- * or a device is written directly. The file is compressed if its name ends in {@code .gz} or {@code .zst}.
+ * or a device is written directly. The file is compressed if its name ends in {@code .gz} or {@code .zst}. Only the
+ * user may read it.
  */
 public final class DraftFile implements AutoCloseable {
     private final Path target;
@@ -27,10 +28,12 @@ public final class DraftFile implements AutoCloseable {
                 ? target
                 : target.resolveSibling(
                         target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
-        file = new FileOutputStream(draft.toFile());
         if (!isDirect) {
+            Files.deleteIfExists(draft); // of a killed process with the same ID
+            Files.createFile(draft, PrivateFiles.fileMode(draft));
             draft.toFile().deleteOnExit(); // also when the command is told to stop
         }
+        file = new FileOutputStream(draft.toFile());
         out = Compression.ofName(name.toString()).pack(new BufferedOutputStream(file, 1 << 16));
     }
 
