@@ -73,13 +73,16 @@ final class BackupCommand extends Subcommand {
     private @Nullable String owner;
 
     @Mixin
+    private EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     private StoreOption store = new StoreOption();
 
     @Override
     public Integer call() throws Exception {
         Backup.Order order = order();
         JobMessages messages = new JobMessages(terminal());
-        try (Destination destination = destination(place)) {
+        try (Destination destination = lists ? destination(place) : encryption.destinationToWrite(place)) {
             if (lists) {
                 BackupList.print(Backup.list(destination), destination.shown(""), json, terminal());
                 return 0;

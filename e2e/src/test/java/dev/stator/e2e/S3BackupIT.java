@@ -180,35 +180,80 @@ class S3BackupIT {
     }
 
     @Test
-    void webIdentityAndAPrivateCaAreUsed() throws IOException {
+    void webIdentityAPrivateCaAndTheProxyOfEachSchemeAreUsed() throws IOException {
         List<String> asked = new CopyOnWriteArrayList<>();
         HttpServer tokens = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         tokens.createContext("/", exchange -> {
-            asked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            asked.add(exchange.getRequestURI() + " "
+                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(WEB_IDENTITY.getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
         tokens.start();
         Path token = Files.writeString(shell.directory().resolve("token"), "token-of-the-pod");
-        try {
+        String sts = "http://127.0.0.1:" + tokens.getAddress().getPort();
+        try (TunnelProxy proxy = new TunnelProxy(s3.tlsPort())) {
             String variables = String.join(
                     " ",
                     "env -u AWS_ACCESS_KEY_ID -u AWS_SECRET_ACCESS_KEY AWS_REGION=us-east-1",
                     "AWS_ROLE_ARN=arn:aws:iam::123456789012:role/backup AWS_WEB_IDENTITY_TOKEN_FILE=" + token,
-                    "AWS_ENDPOINT_URL_STS=http://127.0.0.1:"
-                            + tokens.getAddress().getPort(),
-                    "AWS_ENDPOINT_URL=" + s3.tlsUrl(),
+                    "AWS_ENDPOINT_URL_STS=$'" + sts + "\\n' HTTP_PROXY=" + sts,
+                    "AWS_ENDPOINT_URL=$'" + s3.tlsUrl() + "\\n' HTTPS_PROXY=me:pw@" + proxy.address(),
                     "AWS_CA_BUNDLE=" + s3.certificate());
 
             assertThat(run(variables, "backup --to s3://backups/identity")
                             .orFail()
                             .out())
                     .contains("is complete");
+            assertThat(proxy.tunnels()).isPositive();
+            assertFails(
+                    run(
+                            "AWS_ENDPOINT_URL=" + s3.tlsUrl() + " https_proxy=" + proxy.address(),
+                            "backup --list --to s3://backups/identity"),
+                    "the proxy http://" + proxy.address() + " (https_proxy) answers 403 Forbidden");
         } finally {
             tokens.stop(0);
         }
-        assertThat(asked).singleElement().asString().contains("WebIdentityToken=token-of-the-pod");
+        // Only a request to a proxy has the whole URL.
+        assertThat(asked).singleElement().asString().startsWith(sts).contains("WebIdentityToken=token-of-the-pod");
+    }
+
+    @Test
+    void sourceOfCredentialsThatFailsIsNamedWithItsCause() throws IOException {
+        HttpServer agent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        agent.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(400, 0);
+            exchange.getResponseBody().write("{\"message\": \"no association\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        agent.start();
+        String url = "http://127.0.0.1:" + agent.getAddress().getPort();
+        Files.writeString(
+                shell.directory().resolve("profiles"),
+                "[profile console]\nlogin_session = arn:aws:iam::123456789012:user/tester\n");
+        String list = "backup --list --to s3://backups/wrong";
+        try (TunnelProxy proxy = new TunnelProxy(s3.tlsPort())) {
+            String variables = "AWS_ACCESS_KEY_ID= AWS_CONFIG_FILE=profiles AWS_LOGIN_CACHE_DIRECTORY=. http_proxy="
+                    + proxy.address() + " AWS_CONTAINER_CREDENTIALS_FULL_URI=" + url;
+
+            assertFails(run(variables, list), "EKS Pod Identity", "no association");
+            assertFails(run(variables + " AWS_PROFILE=console", list), "oken", "aws login --profile console");
+        } finally {
+            agent.stop(0);
+        }
+    }
+
+    @Test
+    void bucketEncryptsWhatItIsAskedTo() {
+        stator("backup --to s3://backups/encrypted --sse AES256").orFail();
+
+        assertThat(s3.objects("encrypted/"))
+                .isNotEmpty()
+                .extracting(key -> s3.client()
+                        .headObject(head -> head.bucket(SeaweedFs.BUCKET).key(key))
+                        .serverSideEncryptionAsString())
+                .containsOnly("AES256");
     }
 
     private void put(String key, String text) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -100,6 +101,11 @@ final class SeaweedFs implements AutoCloseable {
         shell.set("AWS_ACCESS_KEY_ID", KEY_ID);
         shell.set("AWS_SECRET_ACCESS_KEY", SECRET);
         shell.set("AWS_EC2_METADATA_DISABLED", "true");
+        for (String proxy : List.of("http_proxy", "https_proxy", "all_proxy", "no_proxy")) {
+            shell.set(proxy, "");
+            shell.set(proxy.toUpperCase(Locale.ROOT), "");
+        }
+        shell.set("AWS_CA_BUNDLE", "");
         shell.set("AWS_CONFIG_FILE", directory.resolve("no-config").toString());
         shell.set(
                 "AWS_SHARED_CREDENTIALS_FILE",
@@ -115,8 +121,12 @@ final class SeaweedFs implements AutoCloseable {
         return "http://localhost:" + port();
     }
 
+    int tlsPort() {
+        return Objects.requireNonNull(ports.get("s3.port.https"));
+    }
+
     String tlsUrl() {
-        return "https://127.0.0.1:" + ports.get("s3.port.https");
+        return "https://127.0.0.1:" + tlsPort();
     }
 
     Path certificate() {

@@ -3,7 +3,6 @@ package dev.stator.cli.backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +14,13 @@ import java.util.Optional;
  * each exception names the place and the cause.
  */
 public interface Destination extends Closeable {
-    /** @throws IllegalArgumentException if the text names neither a bucket nor a directory */
+    /**
+     * Opens a place to read its backups. {@link Places#toWrite} accepts fewer names of directories.
+     *
+     * @throws IllegalArgumentException if the text names neither a bucket nor a directory
+     */
     static Destination of(String text) throws IOException {
-        if (text.isBlank()) {
-            throw new IllegalArgumentException("the name of the bucket or directory is empty");
-        }
-        return text.strip().matches("(?is)s3a?:.*|[a-z][a-z0-9+.-]*://.*")
-                ? new S3Destination(S3Address.parse(text.strip()))
-                : new DirectoryDestination(Path.of(text));
+        return Places.toRead(text);
     }
 
     /** The length of a file, and when it was written. */

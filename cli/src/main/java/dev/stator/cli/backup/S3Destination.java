@@ -10,21 +10,24 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
-import software.amazon.awssdk.services.s3.model.S3Object;
-import software.amazon.awssdk.services.s3.paginators.ListObjectsV2Iterable;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Keeps backups in a bucket. Each file passes through a temporary one, so the SDK can repeat a transfer, and no
@@ -35,24 +38,24 @@ final class S3Destination implements Destination {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final S3Address address;
+    private final Encryption encryption;
+    private final S3Failures failures;
+    private final AwsHttpClient http;
     private final S3Client client;
 
-    S3Destination(S3Address address) throws IOException {
+    /** @throws IllegalArgumentException if a setting is wrong */
+    S3Destination(S3Address address, AwsSettings settings, Encryption encryption) {
         this.address = address;
-        try {
-            this.client = S3Clients.open();
-        } catch (SdkException | IllegalArgumentException | IllegalStateException | NullPointerException e) {
-            // The SDK's checks of settings throw all of these.
-            throw new IOException(
-                    "an AWS setting is wrong (AWS_ENDPOINT_URL is like https://host:9000, AWS_MAX_ATTEMPTS a number): "
-                            + e.getMessage(),
-                    e);
-        }
+        this.encryption = encryption;
+        this.failures = new S3Failures(address.bucket(), settings);
+        this.http = new AwsHttpClient(settings, CaBundle.alone(settings));
+        this.client = S3Clients.open(settings, http);
     }
 
     @Override
     public List<String> folders() throws IOException {
-        return call("list", "", () -> pages(address.prefix()).commonPrefixes().stream()
+        return call("list", "", () -> pages(address.prefix())
+                .flatMap(page -> page.commonPrefixes().stream())
                 .map(CommonPrefix::prefix)
                 .map(key -> key.substring(address.prefix().length(), key.length() - 1))
                 .filter(name -> !name.isEmpty())
@@ -64,17 +67,35 @@ final class S3Destination implements Destination {
         String prefix = address.prefix() + (folder.isEmpty() ? "" : folder + "/");
         return call("list", folder, () -> {
             Map<String, FileInfo> files = new HashMap<>();
-            for (S3Object object : pages(prefix).contents()) {
-                files.put(object.key().substring(prefix.length()), new FileInfo(object.size(), object.lastModified()));
-            }
+            pages(prefix)
+                    .flatMap(page -> page.contents().stream())
+                    .forEach(object -> files.put(
+                            object.key().substring(prefix.length()),
+                            new FileInfo(object.size(), object.lastModified())));
             return files;
         });
     }
 
     /** An answer has at most 1,000 objects. The SDK asks for the next page while it is iterated. */
-    private ListObjectsV2Iterable pages(String prefix) {
-        return client.listObjectsV2Paginator(
-                list -> list.bucket(address.bucket()).prefix(prefix).delimiter("/"));
+    private Stream<ListObjectsV2Response> pages(String prefix) {
+        return client
+                .listObjectsV2Paginator(
+                        list -> list.bucket(address.bucket()).prefix(prefix).delimiter("/"))
+                .stream()
+                .map(this::requireList);
+    }
+
+    /** The SDK reads any other document, such as the page of a web server, as an empty list. */
+    private ListObjectsV2Response requireList(ListObjectsV2Response page) {
+        boolean isList = page.name() != null
+                || page.isTruncated() != null
+                || page.keyCount() != null
+                || page.hasContents()
+                || page.hasCommonPrefixes();
+        if (!isList) {
+            throw S3Failures.explained(failures.noS3Answer(), null);
+        }
+        return page;
     }
 
     @Override
@@ -147,13 +168,14 @@ final class S3Destination implements Destination {
     @Override
     public void close() {
         client.close();
+        http.close();
     }
 
     private <T> T call(String action, String name, Supplier<T> request) throws IOException {
         try {
             return request.get();
         } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {
-            String reason = S3Failures.reason(e, address.bucket(), S3Clients.endpoint(client));
+            String reason = failures.reason(action, e);
             throw new IOException("cannot " + action + " " + shown(name) + ": " + Shown.all(reason), e);
         }
     }
@@ -204,17 +226,43 @@ final class S3Destination implements Destination {
 
         @Override
         public void publish() throws IOException {
-            String checksum = Base64.getEncoder().encodeToString(md5.digest());
+            byte[] digest = md5.digest();
+            call("write", name, () -> put(digest));
+        }
+
+        /**
+         * The SDK repeats a put whose answer was lost, and a write-once bucket refuses that. So a refusal counts as
+         * success if the object is there. A success without an ETag may be that of a gateway, and is checked too.
+         */
+        private boolean put(byte[] digest) {
+            PutObjectRequest.Builder request = PutObjectRequest.builder()
+                    .bucket(address.bucket())
+                    .key(address.prefix() + name)
+                    .contentMD5(Base64.getEncoder().encodeToString(digest))
+                    .applyMutation(encryption::addTo);
             RequestBody body =
                     RequestBody.fromContentProvider(() -> new ChannelInput(file), bytes, "application/octet-stream");
-            call(
-                    "write",
-                    name,
-                    () -> client.putObject(
-                            put -> put.bucket(address.bucket())
-                                    .key(address.prefix() + name)
-                                    .contentMD5(checksum),
-                            body));
+            try {
+                if (client.putObject(request.build(), body).eTag() == null && !isStored(digest)) {
+                    throw S3Failures.explained(failures.noS3Answer(), null);
+                }
+            } catch (S3Exception e) {
+                if (e.statusCode() >= 500 || !isStored(digest)) {
+                    throw e;
+                }
+            }
+            return true;
+        }
+
+        /** Reads the object, since its ETag is no checksum if a KMS key encrypts it. */
+        private boolean isStored(byte[] digest) {
+            try {
+                return client.getObject(
+                        get -> get.bucket(address.bucket()).key(address.prefix() + name),
+                        (answer, body) -> Arrays.equals(DigestUtils.md5(body), digest));
+            } catch (SdkException e) {
+                return false;
+            }
         }
 
         @Override

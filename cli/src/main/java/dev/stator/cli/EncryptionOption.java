@@ -1,0 +1,40 @@
+package dev.stator.cli;
+
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Encryption;
+import dev.stator.cli.backup.Places;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options for server-side encryption, with the names that the AWS command gives them. */
+final class EncryptionOption {
+    @Option(
+            names = "--sse",
+            arity = "0..1",
+            fallbackValue = "AES256",
+            paramLabel = "KIND",
+            description = "Let S3 encrypt the backup, with AES256 or aws:kms (default: AWS_S3_SSE, or as the bucket"
+                    + " does).")
+    private @Nullable String algorithm;
+
+    @Option(
+            names = "--sse-kms-key-id",
+            paramLabel = "KEY",
+            description = "The ID, ARN or alias of the key for aws:kms (default: AWS_S3_SSE_KMS_KEY_ID).")
+    private @Nullable String keyId;
+
+    Destination destinationToWrite(String place) throws IOException, Misuse {
+        if (algorithm != null && algorithm.isBlank()) {
+            throw new Misuse("--sse is empty");
+        } else if (keyId != null && keyId.isBlank()) {
+            throw new Misuse("--sse-kms-key-id is empty");
+        }
+        try {
+            return Places.toWrite(place, new Encryption(Optional.ofNullable(algorithm), Optional.ofNullable(keyId)));
+        } catch (IllegalArgumentException e) {
+            throw Misuse.because(e);
+        }
+    }
+}
