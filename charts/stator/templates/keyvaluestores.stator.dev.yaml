@@ -1152,7 +1152,7 @@ spec:
                 properties:
                   maxConcurrentTransfers:
                     default: 2
-                    description: "Each node transfers at most this many partitions at a time, 1 to 1000. A higher number moves data faster, and slows requests. A change restarts the nodes."
+                    description: "Each node transfers at most this many partitions at a time, 1 to 1000. A higher number moves data faster, and slows requests. A change restarts no node."
                     maximum: 1000
                     minimum: 1
                     type: integer
@@ -1165,7 +1165,7 @@ spec:
                     type: string
                   targetP99Millis:
                     default: 50
-                    description: "Moves and other background work slow down, but never stop, while the p99 latency of client requests exceeds this many milliseconds, or exceeds its usual value by this many percent. A change restarts the nodes."
+                    description: "Moves and other background work slow down, but never stop, while the p99 latency of client requests exceeds this many milliseconds, or exceeds its usual value by this many percent. A change restarts no node."
                     maximum: 10000
                     minimum: 1
                     type: integer

@@ -108,6 +108,7 @@ metadata:
     uid: "uid"
 data:
   ca.crt: "…"
+  rebalance.properties: "…"
   tls.crt: "…"
   tls.key: "…"
 type: "kubernetes.io/tls"

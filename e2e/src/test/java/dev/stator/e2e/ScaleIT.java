@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ScaleIT {
     private static final long LATE_NANOS = 7_000_000_000L;
+    private static final String FASTER = "  rebalance: {maxConcurrentTransfers: 8, targetP99Millis: 500}\n";
 
     @TempDir
     private Path directory;
@@ -31,9 +33,13 @@ class ScaleIT {
                 Crowd crowd = new Crowd(client, new SplittableRandom(56))) {
             crowd.start(tally);
 
-            Shell.Result grown = apply(cluster, manifest(4, ""));
+            List<Cluster.Node> running = cluster.nodes();
+            Shell.Result grown = apply(cluster, manifest(4, "") + FASTER);
             assertThat(grown.out()).contains("cart-std-3 joins").contains("48 of 192 replicas move");
             assertThat(shares(cluster)).containsExactly(0.25, 0.25, 0.25, 0.25);
+            assertThat(cluster.nodes()).as("the same processes").containsAll(running);
+            Awaitility.await().untilAsserted(() -> assertThat(cluster.logOf(running.get(0)))
+                    .contains("maxConcurrentTransfers=8 targetP99Millis=500"));
 
             String lost = cluster.node(1).name();
             String storeBefore = cluster.statusOf(1).path("storeId").asText();

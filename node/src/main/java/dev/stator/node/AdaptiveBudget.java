@@ -21,8 +21,8 @@ public final class AdaptiveBudget implements BackgroundBudget {
     private static final int FLOORS_AT_FIRST = 2;
 
     private final Clock clock;
-    private final long targetNanos;
     private final long floorBytes;
+    private volatile long targetNanos;
     private long rateBytes;
     private long usedUntil;
     private long paidUntil;
@@ -35,12 +35,17 @@ public final class AdaptiveBudget implements BackgroundBudget {
 
     public AdaptiveBudget(Clock clock, int shards, int targetP99Millis) {
         this.clock = clock;
-        this.targetNanos = targetP99Millis * 1_000_000L;
         this.floorBytes = FLOOR_BYTES_PER_SHARD * Math.max(2, shards);
         this.rateBytes = FLOORS_AT_FIRST * floorBytes;
         this.windowBegan = clock.monotonic().nanos();
         this.usedUntil = windowBegan;
         this.paidUntil = windowBegan;
+        target(targetP99Millis);
+    }
+
+    /** Changes the latency above which work always slows down. Any thread. */
+    public void target(int p99Millis) {
+        targetNanos = p99Millis * 1_000_000L;
     }
 
     @Override

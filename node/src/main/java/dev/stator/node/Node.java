@@ -11,7 +11,6 @@ import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Life;
-import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
@@ -34,6 +33,7 @@ import dev.stator.node.wire.Transport;
 import dev.stator.node.wire.WireSettings;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.StoreId;
+import dev.stator.ring.change.RebalanceSettings;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -124,7 +124,7 @@ final class Node {
         GatedNetwork gatedNetwork = new GatedNetwork();
         ByteBudget values = new SharedBudget(capacity.valueBytes());
         ByteBudget copies = new SharedBudget(capacity.copyBytes());
-        BackgroundBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
+        AdaptiveBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
         for (EventExecutor executor : loops) {
             NettyLoop loop = new NettyLoop((EventLoop) executor, onFatal);
             int index = seats.size();
@@ -195,6 +195,7 @@ final class Node {
         checkEvery(DISK_CHECK_SECONDS, "disk", this::checkDisk);
         checkEvery(FILES_CHECK_SECONDS, "files", () -> checkFiles(onFatal));
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
+        watchRebalanceSettings(background);
         kernel.start(directory.ring());
         engine.disk(disk.last().share());
         engine.buildIndexes(background);
@@ -208,6 +209,18 @@ final class Node {
                 config.httpPort(),
                 config.internodePort(),
                 config.adminPort());
+    }
+
+    private void watchRebalanceSettings(AdaptiveBudget background) {
+        RebalanceWatcher watcher = new RebalanceWatcher(
+                config.internodeCa().resolveSibling(RebalanceSettings.FILE_NAME),
+                new RebalanceSettings(config.maxConcurrentTransfers(), config.targetP99Millis()),
+                settings -> {
+                    kernel.limitTransfers(settings.maxConcurrentTransfers());
+                    background.target(settings.targetP99Millis());
+                });
+        watcher.check();
+        checkEvery(FILES_CHECK_SECONDS, "rebalance settings", watcher::check);
     }
 
     private RocksOptions rocksOptions() {

@@ -3,6 +3,7 @@ package dev.stator.node;
 import dev.stator.node.http.StoreDescription;
 import dev.stator.node.kernel.Lifetimes;
 import dev.stator.node.kernel.StoreSettings;
+import dev.stator.ring.change.RebalanceSettings;
 import dev.stator.ring.link.LinksDocument;
 import java.io.IOException;
 import java.io.Reader;
@@ -60,6 +61,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>links, link.port: the file that names linked stores, which may be missing, and the port for these stores
  *       (links.json beside internode.ca, 7001)
  * </ul>
+ *
+ * <p>The file of the {@link RebalanceSettings}, if it exists, overrides maxConcurrentTransfers and targetP99Millis.
  */
 public record NodeConfig(
         String name,
@@ -168,8 +171,8 @@ public record NodeConfig(
                     integer("maxValueBytes", 1 << 20, 1, 16 << 20),
                     integer("maxSiblings", 100, 1, 10_000),
                     number("hintBytesMax", 2L << 30, 0, Long.MAX_VALUE),
-                    integer("maxConcurrentTransfers", 2, 1, 1_000),
-                    integer("targetP99Millis", 50, 1, 10_000),
+                    integer("maxConcurrentTransfers", 2, 1, RebalanceSettings.TRANSFERS_MAX),
+                    integer("targetP99Millis", 50, 1, RebalanceSettings.TARGET_MILLIS_MAX),
                     number("diskCapacityBytes", 0, 0, Long.MAX_VALUE),
                     lifetimes(),
                     capacity.shards(integer("shards", 0, 0, 256)),

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * place.json        the real path of this directory at its last start ({@link Relocation})
  * ring.bin          the ring published last
  * supervisor.json   how to reach the supervisor, while there is one; supervisor.lock is held by it
- * tls/              two authorities and what they signed; links.json, in which nodes read the linked stores
+ * tls/              two authorities and what they signed; links.json and rebalance.properties, which running nodes read
  * linked.json       the directories of linked stores ({@link LocalLinks})
  * nodes/NAME/       node.properties and data/
  * logs/             one per node, and supervisor.log

@@ -3,6 +3,7 @@ package dev.stator.cli.local;
 import dev.stator.operator.admin.NodeAdmin;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
+import dev.stator.ring.change.RebalanceSettings;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,8 +93,8 @@ final class NodeProcesses {
     }
 
     /**
-     * Gives every node of the manifest its ports, certificates and configuration.
-     * A running node reads a changed configuration at its next start.
+     * Gives every node of the manifest its ports, certificates and configuration. A running node reads a changed
+     * configuration at its next start, and its {@link RebalanceSettings} within seconds.
      */
     void configure(KeyValueStore next) throws Failure {
         Set<String> all = new LinkedHashSet<>(names(next));
@@ -103,6 +104,9 @@ final class NodeProcesses {
         LocalTls tls = new LocalTls(directory, next.getMetadata().getName(), identity.clusterId(), Instant.now());
         tls.prepare(List.copyOf(all));
         LocalLinks.announce(directory, identity, names(next));
+        Documents.write(
+                directory.tls().resolve(RebalanceSettings.FILE_NAME),
+                next.getSpec().rebalance().settings().text());
         Map<String, Long> nodeKeys = options.nodeKeys();
         for (String node : all) {
             String config = NodeProperties.of(next, identity, node, directory, tls, shards, nodeKeys);

@@ -47,8 +47,6 @@ final class NodeProperties {
         keys.put("maxValueBytes", spec.limits().maxValueBytes());
         keys.put("maxSiblings", spec.limits().maxSiblings());
         keys.put("hintBytesMax", spec.hintedHandoff().bytesMax());
-        keys.put("maxConcurrentTransfers", spec.rebalance().maxConcurrentTransfers());
-        keys.put("targetP99Millis", spec.rebalance().targetP99Millis());
         keys.put("shards", shards);
         keys.putAll(more);
         keys.put("http.certificate", tls.certificate("server"));

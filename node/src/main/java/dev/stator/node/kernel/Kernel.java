@@ -120,6 +120,10 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
         });
     }
 
+    public void limitTransfers(int most) {
+        on(seats.get(0), () -> permits.limit(most));
+    }
+
     /** No peer remembers more of this node than there is (PROTOCOL rule 20). */
     private void cleared() {
         ClusterView now = view;

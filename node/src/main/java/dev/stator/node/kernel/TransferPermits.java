@@ -7,10 +7,11 @@ import java.util.Deque;
 /** Limits how many partitions are copied to this node at a time, over all its shards. On shard 0's loop. */
 final class TransferPermits {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private int free;
+    private int most;
+    private int taken;
 
     TransferPermits(int most) {
-        this.free = most;
+        this.most = most;
     }
 
     /** The permits as a shard uses them on its own loop. */
@@ -29,19 +30,25 @@ final class TransferPermits {
         };
     }
 
+    /** Changes the limit. Copies that have begun go on, also above it. */
+    void limit(int next) {
+        most = next;
+        grant();
+    }
+
     void ask(Runnable granted) {
         waiting.add(granted);
         grant();
     }
 
     void giveBack() {
-        free++;
+        taken--;
         grant();
     }
 
     private void grant() {
-        while (free > 0 && !waiting.isEmpty()) {
-            free--;
+        while (taken < most && !waiting.isEmpty()) {
+            taken++;
             waiting.remove().run();
         }
     }

@@ -35,6 +35,16 @@ class BackgroundPaceTest {
     }
 
     @Test
+    void targetThatIsRaisedLaterLetsWorkRunFaster() {
+        AdaptiveBudget budget = new AdaptiveBudget(time, 1, 50);
+        BackgroundPace pace = new BackgroundPace(time, budget);
+
+        budget.target(500);
+
+        assertThat(bytesPerSecond(pace, 4 * MILLIS, 20 * MILLIS)).isGreaterThan(30 * MIB);
+    }
+
+    @Test
     void workSlowsDownAboveTheTargetAndNeverStops() {
         assertThat(bytesPerSecond(pace(50), 80 * MILLIS, 80 * MILLIS)).isBetween(MIB * 9 / 10, MIB * 11 / 10);
     }

@@ -1,6 +1,7 @@
 package dev.stator.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.stator.ring.change.RebalanceSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -16,19 +17,24 @@ public record Rebalance(
 
         @JsonPropertyDescription(
                 "Each node transfers at most this many partitions at a time, 1 to 1000. A higher number"
-                        + " moves data faster, and slows requests. A change restarts the nodes.")
+                        + " moves data faster, and slows requests. A change restarts no node.")
         @Min(1)
-        @Max(1000)
+        @Max(RebalanceSettings.TRANSFERS_MAX)
         @Default("2")
         int maxConcurrentTransfers,
 
         @JsonPropertyDescription(
                 "Moves and other background work slow down, but never stop, while the p99 latency of client"
                         + " requests exceeds this many milliseconds, or exceeds its usual value by this many percent."
-                        + " A change restarts the nodes.")
+                        + " A change restarts no node.")
         @Min(1)
-        @Max(10_000)
+        @Max(RebalanceSettings.TARGET_MILLIS_MAX)
         @Default("50")
         int targetP99Millis) {
     static final Rebalance DEFAULT = new Rebalance(RebalanceMode.Automatic, 2, 50);
+
+    /** Returns the part that running nodes read. */
+    public RebalanceSettings settings() {
+        return new RebalanceSettings(maxConcurrentTransfers, targetP99Millis);
+    }
 }

@@ -42,7 +42,7 @@ final class LeftPool {
         if (image.equals(node.getImage())
                 && said(environment).equals(said(node.getEnv()))
                 && annotations.equals(now.getMetadata().getAnnotations())) {
-            return now;
+            return NodeEnvironment.withRebalance(now, store.getSpec().rebalance());
         }
         annotations.remove(Names.TEMPLATE);
         PodTemplateSpec next = new PodTemplateSpecBuilder(now)
@@ -59,14 +59,15 @@ final class LeftPool {
                 .endSpec()
                 .build();
         next.getMetadata().getAnnotations().put(Names.TEMPLATE, Digest.of(next));
-        return next;
+        return NodeEnvironment.withRebalance(next, store.getSpec().rebalance());
     }
 
-    /** Returns the variables without empty values, which the API server drops. */
+    /** Returns the variables whose change restarts a node. The API server drops empty values. */
     private static Map<String, String> said(List<EnvVar> variables) {
         Map<String, String> said = new HashMap<>();
-        variables.forEach(
-                variable -> said.put(variable.getName(), Objects.requireNonNullElse(variable.getValue(), "")));
+        variables.stream()
+                .filter(variable -> !NodeEnvironment.isOfRebalance(variable))
+                .forEach(variable -> said.put(variable.getName(), Objects.requireNonNullElse(variable.getValue(), "")));
         return said;
     }
 }

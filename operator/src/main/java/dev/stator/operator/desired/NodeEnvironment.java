@@ -2,13 +2,17 @@ package dev.stator.operator.desired;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreSpec;
+import dev.stator.operator.api.Rebalance;
+import dev.stator.ring.change.RebalanceSettings;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds the environment of a node's container: one variable per key of the node's configuration. */
 final class NodeEnvironment {
@@ -26,6 +30,9 @@ final class NodeEnvironment {
 
     /** Not a variable of the node, since older nodes refuse to start with one that they do not know. */
     private static final String NAMESPACE = "POD_NAMESPACE";
+
+    private static final String TRANSFERS = "STATOR_MAX_CONCURRENT_TRANSFERS";
+    private static final String TARGET_P99 = "STATOR_TARGET_P99MILLIS";
 
     /** The number of partitions that nodes copy at a time if their environment sets none. */
     private static final int TRANSFERS_DEFAULT = 2;
@@ -60,10 +67,9 @@ final class NodeEnvironment {
         environment.add("STATOR_DURABILITY", spec.durability());
         environment.add("STATOR_MAX_VALUE_BYTES", spec.limits().maxValueBytes());
         environment.add("STATOR_MAX_SIBLINGS", spec.limits().maxSiblings());
-        if (spec.hintedHandoff().bytesMax() != HINT_BYTES_DEFAULT) { // the default is left out, see transfers
+        if (spec.hintedHandoff().bytesMax() != HINT_BYTES_DEFAULT) { // older nodes do not know the variable
             environment.add("STATOR_HINT_BYTES_MAX", spec.hintedHandoff().bytesMax());
         }
-        transfers(spec).forEach(environment::add);
         environment.add("STATOR_LINGER_MILLIS", LINGER_MILLIS);
         environment.shards();
         environment.add("STATOR_HTTP_CERTIFICATE", TLS + "/tls.crt");
@@ -80,21 +86,31 @@ final class NodeEnvironment {
         return variable.startsWith("STATOR_") || variable.equals(JAVA_OPTIONS) || variable.equals(NAMESPACE);
     }
 
+    /** Returns whether a variable is one of {@link #withRebalance}. */
+    static boolean isOfRebalance(EnvVar variable) {
+        return variable.getName().equals(TRANSFERS) || variable.getName().equals(TARGET_P99);
+    }
+
     /**
-     * Returns the variables for {@code spec.rebalance}, without values that are the nodes' defaults. Pods of older
-     * operators lack these variables, and need no restart.
+     * Adds the variables for {@code spec.rebalance} to a template that has its hash, so a change restarts no pod. Only
+     * nodes of older releases need them, which read no {@link RebalanceSettings}. The nodes' defaults are left out,
+     * since the first release refuses these variables.
      */
-    static SortedMap<String, Object> transfers(KeyValueStoreSpec spec) {
-        SortedMap<String, Object> variables = new TreeMap<>();
-        int transfers = spec.rebalance().maxConcurrentTransfers();
-        if (transfers != TRANSFERS_DEFAULT) {
-            variables.put("STATOR_MAX_CONCURRENT_TRANSFERS", transfers);
+    static PodTemplateSpec withRebalance(PodTemplateSpec template, Rebalance rebalance) {
+        NodeEnvironment environment = new NodeEnvironment();
+        if (rebalance.maxConcurrentTransfers() != TRANSFERS_DEFAULT) {
+            environment.add(TRANSFERS, rebalance.maxConcurrentTransfers());
         }
-        int targetP99 = spec.rebalance().targetP99Millis();
-        if (targetP99 != TARGET_P99_DEFAULT) {
-            variables.put("STATOR_TARGET_P99MILLIS", targetP99);
+        if (rebalance.targetP99Millis() != TARGET_P99_DEFAULT) {
+            environment.add(TARGET_P99, rebalance.targetP99Millis());
         }
-        return variables;
+        PodTemplateSpec next = new PodTemplateSpecBuilder(template).build();
+        Container node = next.getSpec().getContainers().get(0);
+        node.setEnv(Stream.concat(
+                        node.getEnv().stream().filter(variable -> !isOfRebalance(variable)),
+                        environment.variables.stream())
+                .toList());
+        return next;
     }
 
     /**

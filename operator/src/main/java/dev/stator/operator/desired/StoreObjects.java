@@ -153,13 +153,8 @@ public final class StoreObjects {
 
     private String asked(NodePool pool) {
         KeyValueStoreSpec spec = store.getSpec();
-        List<@Nullable Object> asked = new ArrayList<>(Arrays.asList(
+        return Digest.of(Arrays.<@Nullable Object>asList(
                 spec.image(), spec.limits(), spec.hintedHandoff(), pool.resources(), pool.template(), restarts(pool)));
-        SortedMap<String, Object> transfers = NodeEnvironment.transfers(spec);
-        if (!transfers.isEmpty()) { // otherwise pods of older operators would look as if the user had changed settings
-            asked.add(transfers);
-        }
-        return Digest.of(asked);
     }
 
     private Map<String, String> restarts(NodePool pool) {
@@ -202,7 +197,8 @@ public final class StoreObjects {
                 .withNewSelector()
                 .withMatchLabels(names.poolSelector(pool.name()))
                 .endSelector()
-                .withTemplate(template)
+                .withTemplate(
+                        NodeEnvironment.withRebalance(template, store.getSpec().rebalance()))
                 .withVolumeClaimTemplates(volume(pool))
                 .endSpec()
                 .build();

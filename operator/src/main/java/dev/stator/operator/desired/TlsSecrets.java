@@ -10,6 +10,7 @@ import dev.stator.operator.certificate.InternodeIdentity;
 import dev.stator.operator.certificate.Renewal;
 import dev.stator.operator.certificate.VouchedNames;
 import dev.stator.operator.plan.CertificateEnds;
+import dev.stator.ring.change.RebalanceSettings;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
@@ -186,6 +187,7 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
             LinkObjects.recorded(store, clusterId, existing)
                     .map(state -> LinkObjects.mounted(state, store.getMetadata()))
                     .ifPresent(mounted::putAll);
+            mounted.put(RebalanceSettings.FILE_NAME, rebalanceSettings());
             List<Secret> secrets = List.of(
                     secret(
                             store,
@@ -205,6 +207,13 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
                                     "operator.key", operator.keyPem())),
                     secret(store, names.internode(), TLS, mounted));
             return new TlsSecrets(secrets, operator, forNodes);
+        }
+
+        /** A paused store keeps its settings, although its certificates are renewed. */
+        private String rebalanceSettings() {
+            return parse(existing.get(Names.of(store).internode()), text -> text.apply(RebalanceSettings.FILE_NAME))
+                    .filter(before -> store.getSpec().paused() && !before.isEmpty())
+                    .orElse(store.getSpec().rebalance().settings().text());
         }
 
         /**

@@ -57,7 +57,8 @@ class TlsSecretsTest {
 
         assertThat(data(secrets, "cart-ca")).containsOnlyKeys("ca.crt");
         assertThat(data(secrets, "cart-tls")).containsOnlyKeys("ca.crt", "tls.crt", "tls.key");
-        assertThat(data(secrets, "cart-internode")).containsOnlyKeys("ca.crt", "tls.crt", "tls.key");
+        assertThat(data(secrets, "cart-internode"))
+                .containsOnlyKeys("ca.crt", "rebalance.properties", "tls.crt", "tls.key");
         assertThat(data(secrets, "cart-ca-key")).containsOnlyKeys("ca.crt", "ca.key");
         assertThat(data(secrets, "cart-internode-key"))
                 .containsOnlyKeys("ca.crt", "ca.key", "operator.crt", "operator.key");
