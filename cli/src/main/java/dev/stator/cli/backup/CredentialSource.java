@@ -133,6 +133,6 @@ final class CredentialSource implements AwsCredentialsProvider, SdkAutoCloseable
                 .map(url -> new CredentialSource(
                         ContainerCredentialsProvider.create(),
                         "the agent of EKS Pod Identity or ECS at " + url.name() + " gives no credentials",
-                        ""));
+                        "; check that it runs, and that the service account or task has a role"));
     }
 }

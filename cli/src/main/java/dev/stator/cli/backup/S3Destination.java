@@ -22,6 +22,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
@@ -36,12 +37,16 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 final class S3Destination implements Destination {
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final int PRECONDITION_FAILED = 412;
 
     private final S3Address address;
     private final Encryption encryption;
     private final S3Failures failures;
     private final AwsHttpClient http;
     private final S3Client client;
+
+    /** Whether the bucket accepts only puts that cannot replace an object. */
+    private volatile boolean demandsCondition;
 
     /** @throws IllegalArgumentException if a setting is wrong */
     S3Destination(S3Address address, AwsSettings settings, Encryption encryption) {
@@ -227,18 +232,43 @@ final class S3Destination implements Destination {
         @Override
         public void publish() throws IOException {
             byte[] digest = md5.digest();
-            call("write", name, () -> put(digest));
+            call("write", name, () -> {
+                store(digest);
+                return true;
+            });
+        }
+
+        /**
+         * A bucket's policy may make it write-once by demanding {@code If-None-Match}. Some servers refuse that header,
+         * so it is sent only after a put without it was denied.
+         */
+        private void store(byte[] digest) {
+            boolean isConditional = demandsCondition;
+            try {
+                put(digest, isConditional);
+            } catch (S3Exception denial) {
+                if (isConditional || denial.statusCode() != HttpStatusCode.FORBIDDEN) {
+                    throw denial;
+                }
+                try {
+                    put(digest, true);
+                    demandsCondition = true;
+                } catch (S3Exception e) {
+                    throw e.statusCode() == PRECONDITION_FAILED ? e : denial;
+                }
+            }
         }
 
         /**
          * The SDK repeats a put whose answer was lost, and a write-once bucket refuses that. So a refusal counts as
          * success if the object is there. A success without an ETag may be that of a gateway, and is checked too.
          */
-        private boolean put(byte[] digest) {
+        private void put(byte[] digest, boolean isConditional) {
             PutObjectRequest.Builder request = PutObjectRequest.builder()
                     .bucket(address.bucket())
                     .key(address.prefix() + name)
                     .contentMD5(Base64.getEncoder().encodeToString(digest))
+                    .ifNoneMatch(isConditional ? "*" : null)
                     .applyMutation(encryption::addTo);
             RequestBody body =
                     RequestBody.fromContentProvider(() -> new ChannelInput(file), bytes, "application/octet-stream");
@@ -251,7 +281,6 @@ final class S3Destination implements Destination {
                     throw e;
                 }
             }
-            return true;
         }
 
         /** Reads the object, since its ETag is no checksum if a KMS key encrypts it. */

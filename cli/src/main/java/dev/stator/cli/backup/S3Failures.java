@@ -102,6 +102,7 @@ final class S3Failures {
             case "InvalidObjectState" ->
                 "it is archived in Glacier or a similar storage class (" + said + "); run 'aws s3api restore-object'"
                         + " for each object of this backup, and wait until they are available";
+            case "PreconditionFailed" -> "the bucket is write-once, and has another object of this name (" + code + ")";
             case "AccessDenied" ->
                 server + " denies access with these credentials (" + said + "); " + needs(action) + bucketInEndpoint();
             default -> server + " answers " + said + (details.errorCode() == null ? proxy() : "") + addressing(said);

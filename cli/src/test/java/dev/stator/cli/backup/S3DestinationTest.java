@@ -47,15 +47,19 @@ class S3DestinationTest {
         server.stop(0);
     }
 
-    @Test
-    void putWhoseAnswerWasLostSucceedsInAWriteOnceBucket() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"false, 403, AccessDenied", "true, 412, PreconditionFailed"})
+    void putWhoseAnswerWasLostSucceedsInAWriteOnceBucket(boolean demandsCondition, int status, String code)
+            throws IOException {
         AtomicReference<String> stored = new AtomicReference<>("");
         serve(exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             if (exchange.getRequestMethod().equals("GET")) {
                 answer(exchange, 200, String.valueOf(stored.get()));
+            } else if (demandsCondition && !exchange.getRequestHeaders().containsKey("If-None-Match")) {
+                refuse(exchange, 403, "AccessDenied", "The policy denies this");
             } else if (!stored.compareAndSet("", body)) {
-                refuse(exchange, 403, "AccessDenied", "The object is retained");
+                refuse(exchange, status, code, "The object exists");
             }
         });
 
@@ -63,7 +67,7 @@ class S3DestinationTest {
             write(bucket, "first");
 
             assertThat(stored).hasValue("first");
-            assertThatIOException().isThrownBy(() -> write(bucket, "other")).withMessageContaining("is retained");
+            assertThatIOException().isThrownBy(() -> write(bucket, "other")).withMessageContaining(code);
         }
     }
 
