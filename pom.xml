@@ -56,6 +56,7 @@
     <image.base>eclipse-temurin:25-jre</image.base>
     <image.architecture>amd64</image.architecture>
     <image.prefix/> <!-- a registry and a slash, for images that are pushed -->
+    <image.tag>${project.version}</image.tag> <!-- a tag cannot have a "+", so ./release writes "_" for it -->
     <image.goal>buildTar</image.goal> <!-- "build" pushes the images -->
 
     <!-- Error Prone and NullAway. Tests are checked with -Pfaults. -Dcompiler.checks=-Xdiags:compact leaves the checks out. -->
@@ -185,7 +186,7 @@
               <image>${image.base}</image>
               <platforms><platform><os>linux</os><architecture>${image.architecture}</architecture></platform></platforms>
             </from>
-            <to><image>${image.prefix}${project.artifactId}:${project.version}</image></to>
+            <to><image>${image.prefix}${project.artifactId}:${image.tag}</image></to>
             <container>
               <user>65532:65532</user>
               <workingDirectory>/tmp</workingDirectory>
