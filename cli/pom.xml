@@ -150,7 +150,8 @@
                 <mainClass>dev.stator.cli.Main</mainClass>
                 <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
                 <jvmFlags>
-                  <flag>-Xmx256m</flag>
+                  <flag>-Xmx384m</flag>
+                  <flag>-Xmn64m</flag>
                   <flag>-XX:+UseSerialGC</flag>
                   <flag>-XX:+ExitOnOutOfMemoryError</flag>
                   <flag>-Dio.netty.jfr.enabled=false</flag>

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -12,6 +13,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +41,8 @@ final class BatchCodec {
 
     private static final Map<String, String> HEADERS =
             Map.of("context", "stator-context", "etag", "etag", "siblings", "stator-siblings", "write", "stator-write");
+
+    private static final byte[] SIBLINGS_START = "{\"siblings\":".getBytes(StandardCharsets.UTF_8);
 
     private BatchCodec() {}
 
@@ -109,7 +114,7 @@ final class BatchCodec {
                 if (token == JsonToken.START_OBJECT
                         && list.inArray()
                         && "results".equals(list.getParent().getCurrentName())) {
-                    answers.add(answer(json.readValueAsTree())); // one at a time, since a tree holds values as text
+                    answers.add(answer(json, batch.body()));
                 }
             }
             return answers.size() == count ? Optional.of(answers) : Optional.empty();
@@ -118,8 +123,30 @@ final class BatchCodec {
         }
     }
 
+    /** Reads one result. A tree holds values as text, so siblings, which may be very large, are copied as they are. */
+    private static Answer answer(JsonParser json, byte[] batch) throws IOException {
+        ObjectNode result = Results.JSON.createObjectNode();
+        Optional<byte[]> siblings = Optional.empty();
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+            if (json.nextToken() == JsonToken.START_ARRAY
+                    && field.equals("versions")
+                    && result.path("status").asInt() == 300) {
+                int from = (int) json.currentLocation().getByteOffset() - 1;
+                int length = (int) json.skipChildren().currentLocation().getByteOffset() - from;
+                siblings = Optional.of(ByteBuffer.allocate(SIBLINGS_START.length + length + 1)
+                        .put(SIBLINGS_START)
+                        .put(batch, from, length)
+                        .put((byte) '}')
+                        .array());
+            } else {
+                result.set(field, json.readValueAsTree());
+            }
+        }
+        return answer(result, siblings);
+    }
+
     @SuppressWarnings("deprecation") // Netty 4.1 has no other way to leave out the validation
-    private static Answer answer(JsonNode result) throws IOException {
+    private static Answer answer(JsonNode result, Optional<byte[]> siblings) throws IOException {
         int status = result.required("status").asInt();
         if (status < 400 && !result.hasNonNull("context")) {
             throw new IOException("a result has no context");
@@ -140,7 +167,9 @@ final class BatchCodec {
             }
             body = Base64.getDecoder().decode(version.required("value").asText());
         } else if (status == 300) {
-            body = Results.JSON.writeValueAsBytes(Map.of("siblings", result.required("versions")));
+            body = siblings.isPresent()
+                    ? siblings.get()
+                    : Results.JSON.writeValueAsBytes(Map.of("siblings", result.required("versions")));
         } else if (status >= 400 && (status != 404 || result.has("deleted"))) { // a 404 says nothing else
             headers.set("content-type", "application/problem+json");
             body = Results.JSON.writeValueAsBytes(result);

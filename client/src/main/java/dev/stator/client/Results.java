@@ -1,15 +1,18 @@
 package dev.stator.client;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Turns the answers of nodes, which docs/API.md lists, into results. Pure. */
@@ -125,15 +128,17 @@ final class Results {
     }
 
     private static ReadResult siblings(Answer answer, Context context) {
-        try {
+        try (JsonParser json = JSON.getFactory().createParser(answer.body())) {
             List<Sibling> versions = new ArrayList<>();
-            for (JsonNode version : JSON.readTree(answer.body()).path("siblings")) {
-                versions.add(new Sibling(
-                        version.path("version").asText(),
-                        version.path("contentType").asText(),
-                        instant(version.path("lastModified").asText()),
-                        instant(version.path("expires").asText()),
-                        version.path("value").binaryValue()));
+            json.nextToken();
+            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+                if (json.nextToken() != JsonToken.START_ARRAY || !field.equals("siblings")) {
+                    json.skipChildren();
+                    continue;
+                }
+                while (json.nextToken() == JsonToken.START_OBJECT) {
+                    versions.add(sibling(json));
+                }
             }
             return new ReadResult.Siblings(versions, answer.header("etag"), context);
         } catch (JsonProcessingException e) {
@@ -141,6 +146,30 @@ final class Results {
         } catch (IOException e) {
             return new ReadResult.Failed(300, "the versions cannot be read: " + e.getMessage());
         }
+    }
+
+    /** Decodes the value from the stream: as text it would take several times its size. */
+    private static Sibling sibling(JsonParser json) throws IOException {
+        Map<String, String> texts = new HashMap<>();
+        byte[] value = null;
+        for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
+            json.nextToken();
+            if (field.equals("value")) {
+                value = json.getBinaryValue();
+            } else {
+                texts.put(field, json.getValueAsString(""));
+                json.skipChildren();
+            }
+        }
+        if (value == null) {
+            throw new IOException("a version has no value");
+        }
+        return new Sibling(
+                texts.getOrDefault("version", ""),
+                texts.getOrDefault("contentType", ""),
+                instant(texts.getOrDefault("lastModified", "")),
+                instant(texts.getOrDefault("expires", "")),
+                value);
     }
 
     private static Optional<Instant> instant(String text) {
