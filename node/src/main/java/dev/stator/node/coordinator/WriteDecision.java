@@ -44,7 +44,23 @@ sealed interface WriteDecision {
      *
      * @param replacesExpired whether a put at the limit replaces what has expired, since this node's clock is right
      */
-    record Limits(int siblingsMax, long siblingBytesMax, boolean replacesExpired) {}
+    record Limits(int siblingsMax, long siblingBytesMax, boolean replacesExpired) {
+        /** Ends the content type of one version while an import writes the siblings of its key (docs/IMPORT.md). */
+        private static final String IMPORT_PARAMETER = ";stator-import=incomplete";
+
+        private static final int IMPORTED_SIBLINGS_MAX = 10_000;
+        private static final long IMPORTED_BYTES_MAX = 80 << 20;
+
+        /** Merges take a key beyond the limits, and its backup must be restorable. So an import has higher ones. */
+        boolean areReached(List<Version> values, long bytes) {
+            if (values.size() < siblingsMax && bytes < siblingBytesMax) {
+                return false;
+            }
+            boolean isImported =
+                    values.stream().anyMatch(v -> v.sibling().contentType().endsWith(IMPORT_PARAMETER));
+            return !isImported || values.size() >= IMPORTED_SIBLINGS_MAX || bytes >= IMPORTED_BYTES_MAX;
+        }
+    }
 
     /** The decision by the rules of this store. */
     static WriteDecision of(
@@ -101,7 +117,7 @@ sealed interface WriteDecision {
             for (Version version : values) {
                 bytes += version.sibling().size();
             }
-            boolean isFull = values.size() >= limits.siblingsMax() || bytes >= limits.siblingBytesMax();
+            boolean isFull = limits.areReached(values, bytes);
             if (isFull
                     && own.replacedBy(context).stream()
                             .noneMatch(v -> v.sibling().isValue())) {

@@ -65,6 +65,26 @@ class WriteDecisionTest {
                 .isEqualTo(new WriteDecision.TooManySiblings(100, 100));
     }
 
+    @Test
+    void keyThatAnImportWritesTakesTheSiblingsOfMergedReplicas() {
+        String type = "t;stator-import=incomplete";
+        Sibling marked = new Sibling(
+                Sibling.Kind.VALUE, WriteIdentity.of("first", Sibling.Kind.VALUE, 0, type), 1, type, 0, 0, null);
+        KeyState small = KeyState.EMPTY.put(CausalContext.EMPTY, marked, ACTOR).state();
+        KeyState large = small;
+
+        for (int i = 0; i < 300; i++) {
+            small = after(small, CausalContext.EMPTY, i, 1);
+        }
+        int taken = 0;
+        while (decided(put(taken, CausalContext.EMPTY), large) instanceof WriteDecision.NewVersion) {
+            large = after(large, CausalContext.EMPTY, taken++, 16 * MIB);
+        }
+
+        assertThat(decided(put(300, CausalContext.EMPTY), small)).isInstanceOf(WriteDecision.NewVersion.class);
+        assertThat(taken).isEqualTo(5);
+    }
+
     private static WriteDecision decided(ClientWrite write, KeyState own) {
         return WriteDecision.of(write, own, true, new AskDecision(0), 2, 0, LIMITS);
     }
