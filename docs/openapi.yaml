@@ -1431,6 +1431,22 @@ components:
         clusterId: {type: string, description: The ID identifies the store.}
         settings: {$ref: '#/components/schemas/StoreSettings'}
         version: {type: string, description: The responding node runs this release.}
+        links:
+          type: array
+          description: The responding node sees the links to other stores in these states.
+          items: {$ref: '#/components/schemas/StoreLink'}
+    StoreLink:
+      type: object
+      required: [name, state, lagSeconds, message]
+      additionalProperties: true
+      properties:
+        name: {type: string, description: The linked store has this name in the list of links.}
+        state:
+          type: string
+          description: The link is in this state.
+          x-extensible-enum: [InStep, CatchingUp, Paused, Unreachable, Refused]
+        lagSeconds: {type: integer, description: The oldest write that the node has yet to send has this age.}
+        message: {type: string, description: The message gives the reason of the state. It may be empty.}
     StoreSettings:
       type: object
       required: [replication, partitions, conflictResolution, durability, limits]

@@ -160,7 +160,12 @@ final class Node {
         links = new LinksWatcher(config, transport, tls, kernel.links()).register(registry);
         links.check();
         StoreDescription store = new StoreDescription(
-                config.store(), config.settings(), config.maxValueBytes(), config.maxSiblings(), version());
+                config.store(),
+                config.settings(),
+                config.maxValueBytes(),
+                config.maxSiblings(),
+                version(),
+                kernel.links()::seen);
         internode
                 .start(
                         new InetSocketAddress(config.bind(), config.internodePort()),

@@ -1,13 +1,21 @@
 package dev.stator.node.http;
 
 import dev.stator.node.kernel.StoreSettings;
+import dev.stator.node.view.LinkSeen;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** The answer to {@code GET /v1/store}: the name and settings of the store, and the version of this software. */
+/** The answer to {@code GET /v1/store}: the name, settings and links of the store, and the version of this software. */
 public record StoreDescription(
-        String name, StoreSettings settings, int maxValueBytes, int maxSiblings, String version) {
+        String name,
+        StoreSettings settings,
+        int maxValueBytes,
+        int maxSiblings,
+        String version,
+        Supplier<List<LinkSeen>> links) {
 
     Map<String, Object> asMap() {
         Map<String, Object> replication = new LinkedHashMap<>();
@@ -29,7 +37,17 @@ public record StoreDescription(
         all.put("clusterId", settings.clusterId());
         all.put("settings", shown);
         all.put("version", version);
+        all.put("links", links.get().stream().map(StoreDescription::asMap).toList());
         return all;
+    }
+
+    private static Map<String, Object> asMap(LinkSeen link) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        shown.put("name", link.store().name());
+        shown.put("state", nameOf(link.state()));
+        shown.put("lagSeconds", link.lagMillis() / 1000);
+        shown.put("message", link.message());
+        return shown;
     }
 
     /** The name of a constant in configurations and answers: LAST_WRITE_WINS is LastWriteWins. */

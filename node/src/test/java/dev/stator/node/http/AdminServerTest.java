@@ -69,7 +69,7 @@ class AdminServerTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 () -> status,
                 gateway,
-                new StoreDescription("cart", Doors.settings(), Doors.MAX_VALUE_BYTES, 100, "1.2.3"),
+                new StoreDescription("cart", Doors.settings(), Doors.MAX_VALUE_BYTES, 100, "1.2.3", List::of),
                 registry,
                 data,
                 telemetry,

@@ -75,7 +75,7 @@ final class Doors {
                 () -> tls.http().orElseThrow(),
                 new Current(),
                 () -> view,
-                new StoreDescription("cart", settings(), MAX_VALUE_BYTES, 100, "1.2.3"),
+                new StoreDescription("cart", settings(), MAX_VALUE_BYTES, 100, "1.2.3", List::of),
                 new NoTelemetry(),
                 limits);
     }
