@@ -1,8 +1,9 @@
 package dev.stator.cli;
 
 import dev.stator.cli.backup.Backup;
+import dev.stator.cli.backup.BackupNames;
+import dev.stator.cli.backup.Catalog;
 import dev.stator.cli.backup.Destination;
-import dev.stator.cli.backup.Header;
 import dev.stator.cli.backup.Share;
 import dev.stator.cli.backup.Source;
 import dev.stator.client.StatorClient;
@@ -22,6 +23,8 @@ import picocli.CommandLine.Option;
             "",
             "A backup has every key that was acknowledged before it began. If it is",
             "interrupted, the same command continues it. 'stator restore' reads it.",
+            "",
+            "--keep spares a backup that has far more keys than the later ones, and warns.",
             "",
             "S3 takes the credentials of the AWS tools: AWS_ACCESS_KEY_ID and",
             "AWS_SECRET_ACCESS_KEY, AWS_PROFILE, or workload identity. AWS_ENDPOINT_URL names",
@@ -51,6 +54,11 @@ final class BackupCommand extends Subcommand {
             paramLabel = "NAME",
             description = "The name of the backup (default: the store's name and the time).")
     private @Nullable String name;
+
+    @Option(
+            names = "--resume",
+            description = "Continue the backup with that --name, even if it is older than 12 hours.")
+    private boolean resumes;
 
     @Option(
             names = "--keep",
@@ -84,12 +92,13 @@ final class BackupCommand extends Subcommand {
         JobMessages messages = new JobMessages(terminal());
         try (Destination destination = lists ? destination(place) : encryption.destinationToWrite(place)) {
             if (lists) {
-                BackupList.print(Backup.list(destination), destination.shown(""), json, terminal());
+                BackupList.print(new Catalog(destination, messages).all(), destination.shown(""), json, terminal());
                 return 0;
             }
             try (StatorClient client = store.patientClient()) {
                 new Backup(Source.of(client), destination, order, Backup.Limits.USUAL, messages).run();
             }
+            messages.saveWarnings();
             return 0;
         } catch (IOException e) {
             throw messages.failure(e);
@@ -105,6 +114,8 @@ final class BackupCommand extends Subcommand {
             throw new Misuse("--keep must be at least 1, not " + keep);
         } else if (owner != null && owner.isBlank()) {
             throw new Misuse("--owner is empty");
+        } else if (resumes && name == null) {
+            throw new Misuse("--resume needs the --name of the backup");
         } else if (share != null && name == null) {
             throw new Misuse("--share needs --name, so that all processes write the same backup");
         }
@@ -113,7 +124,8 @@ final class BackupCommand extends Subcommand {
                     name(name),
                     Optional.ofNullable(owner),
                     keep == null ? OptionalInt.empty() : OptionalInt.of(keep),
-                    Optional.ofNullable(share).map(Share::parse));
+                    Optional.ofNullable(share).map(Share::parse),
+                    resumes);
         } catch (IllegalArgumentException e) {
             throw Misuse.because(e);
         }
@@ -123,7 +135,7 @@ final class BackupCommand extends Subcommand {
     static Optional<String> name(@Nullable String text) throws Misuse {
         try {
             return Optional.ofNullable(text)
-                    .map(given -> Header.requireName(given.strip().replaceFirst("/+$", "")));
+                    .map(given -> BackupNames.requireValid(given.strip().replaceFirst("/+$", "")));
         } catch (IllegalArgumentException e) {
             throw Misuse.because(e);
         }

@@ -37,8 +37,7 @@ final class BackupList {
                                 .map(all -> String.format(Locale.ROOT, "%,d", all.keys()))
                                 .orElse("-"),
                         backup.contents().map(all -> Counts.bytes(all.bytes())).orElse("-"),
-                        state(backup)
-                                + backup.damage().map(fault -> ": " + fault).orElse(""));
+                        state(backup) + remark(backup));
             }
             table.print(terminal.out());
         }
@@ -54,8 +53,16 @@ final class BackupList {
                 .put("keys", all.keys())
                 .put("bytes", all.bytes())
                 .put("parts", all.parts()));
-        backup.damage().ifPresent(fault -> line.put("damage", fault));
+        backup.problem().ifPresent(fault -> line.put("damage", fault));
+        backup.warnings().forEach(reason -> line.withArray("warnings").add(reason));
         return line;
+    }
+
+    private static String remark(Summary backup) {
+        return backup.problem()
+                .map(fault -> ": " + Shown.all(fault))
+                .or(() -> backup.warnings().stream().findFirst().map(reason -> ", but may lack writes: " + reason))
+                .orElse("");
     }
 
     private static String state(Summary backup) {

@@ -1,5 +1,6 @@
 package dev.stator.cli;
 
+import dev.stator.cli.backup.Target;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.ImportFile;
@@ -71,13 +72,20 @@ final class ImportCommand extends Subcommand {
     @Mixin
     private StoreOption store = new StoreOption();
 
+    private boolean isTargetAsked;
+    private Optional<Target> target = Optional.empty();
+
     @Override
     public Integer call() throws Exception {
         Warnings warnings = new Warnings(terminal()::warn);
         try (ImportFile source = open(warnings);
                 StatorClient client = store.patientClient()) {
             client.ringKnown().get();
-            Import work = new Import(client, replaces, terminal().progress());
+            Import work = new Import(
+                    client,
+                    replaces,
+                    () -> target(client).map(Target::keepsSiblings).orElse(true),
+                    terminal().progress());
             try {
                 work.run(source);
             } catch (IOException e) {
@@ -89,11 +97,30 @@ final class ImportCommand extends Subcommand {
             BatchReport report = work.end();
             ImportSummary.print(report, terminal());
             ImportSummary.requireImported(report, terminal(), name());
+            if (report.same() + report.kept() > 0) {
+                target(client).stream()
+                        .flatMap(known -> known.linksNotInStep().stream())
+                        .forEach(link ->
+                                terminal().warn(link + ", so its deletes may yet remove keys that were not written"));
+            }
             if (isStrict && !warnings.isEmpty()) {
                 throw new Failure(name() + " has caused warnings, and --strict is set");
             }
             return 0;
         }
+    }
+
+    /** Asks the store once, and only if it matters. A gateway may permit nothing but requests for keys. */
+    private Optional<Target> target(StatorClient client) {
+        if (!isTargetAsked) {
+            isTargetAsked = true;
+            try {
+                target = Optional.of(Target.of(client));
+            } catch (IOException e) {
+                terminal().warn(e.getMessage() + "; it is taken to keep siblings, and to have no links");
+            }
+        }
+        return target;
     }
 
     private ImportFile open(Warnings warnings) throws Failure {

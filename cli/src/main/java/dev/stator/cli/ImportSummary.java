@@ -28,7 +28,7 @@ final class ImportSummary {
 
     /** Fails unless all keys of an import were written. */
     static void requireImported(BatchReport report, Terminal terminal, String file) throws Failure {
-        requireNotStopped(report, terminal, "import");
+        requireNotStopped(report, terminal, "; start the import again to continue");
         if (report.failed() > 0) {
             String which = report.failed() == 1 ? ": " + report.mistakes().get(0) : "";
             throw new Failure(Keys.counted(report.failed()) + " of " + file + " failed" + which);
@@ -37,19 +37,19 @@ final class ImportSummary {
 
     /** The error names a cause by itself, since the status of a resource shows only that line. */
     static void requireRestored(BatchReport report, Terminal terminal) throws Failure {
-        requireNotStopped(report, terminal, "restore");
+        requireNotStopped(report, terminal, "");
         if (report.failed() > 0) {
             throw new Failure("the store has refused " + Keys.counted(report.failed()) + ", first "
                     + report.mistakes().get(0));
         }
     }
 
-    private static void requireNotStopped(BatchReport report, Terminal terminal, String command) throws Failure {
+    private static void requireNotStopped(BatchReport report, Terminal terminal, String advice) throws Failure {
         if (report.failed() > 1 || report.stop().isPresent()) {
             report.mistakes().forEach(terminal.err()::println);
         }
         if (report.stop().isPresent()) {
-            throw new Failure("stopped at " + report.stop().get() + "; start the " + command + " again to continue");
+            throw new Failure("stopped at " + report.stop().get() + advice);
         }
     }
 }

@@ -1,10 +1,12 @@
 package dev.stator.cli;
 
+import dev.stator.cli.backup.BackupNames;
 import dev.stator.cli.backup.Choice;
 import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.LinkCheck;
 import dev.stator.cli.backup.Restore;
 import dev.stator.cli.backup.Share;
-import dev.stator.cli.backup.Source;
+import dev.stator.cli.backup.Target;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.Shown;
@@ -13,12 +15,16 @@ import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code stator restore}. */
 @Command(
@@ -28,8 +34,9 @@ import picocli.CommandLine.Option;
             "",
             "The store may have any N, R, W and partitions. A restore deletes no key, and",
             "brings deleted keys back. A value in the store that is newer than the one in the",
-            "backup stays. So a restore that was interrupted is simply started again.",
-            "Linked stores get the restored keys too. docs/BACKUP.md has the details.",
+            "backup stays. A restore prints the command that continues it after an",
+            "interruption. It asks for --name if an earlier backup has far more keys than the",
+            "newest. Linked stores get the restored keys too. docs/BACKUP.md has the details.",
             "",
             "Examples:",
             "  stator restore --from s3://backups/cart",
@@ -37,6 +44,8 @@ import picocli.CommandLine.Option;
             "  stator restore --from /mnt/backups --name before-upgrade --verify"
         })
 final class RestoreCommand extends Subcommand {
+    private static final String REPEATS = "this command repeats or continues the restore: ";
+
     @Option(
             names = "--from",
             required = true,
@@ -76,6 +85,14 @@ final class RestoreCommand extends Subcommand {
             description = "Be one of N processes with the same --name or --before; I counts from 0.")
     private @Nullable String share;
 
+    @Option(
+            names = "--ignore-links",
+            description = "Restore although a link is not InStep. Deletes that it brings later stay in effect.")
+    private boolean ignoresLinks;
+
+    @Spec
+    private CommandSpec own = CommandSpec.create();
+
     @Mixin
     private StoreOption store = new StoreOption();
 
@@ -92,13 +109,18 @@ final class RestoreCommand extends Subcommand {
                 return 0;
             }
             try (StatorClient client = store.patientClient()) {
-                Source.Target target = Source.Target.of(client);
+                Target target = Target.of(client);
                 Restore restore =
-                        Restore.of(destination, new Choice(named, limit, Optional.of(target.name())), order, messages);
-                write(restore, client, messages);
-                if (!target.keepsSiblings() && restore.keysWithSiblings() > 0) {
-                    messages.warn("the store has LastWriteWins, so it keeps only the newest sibling of "
-                            + Keys.counted(restore.keysWithSiblings()));
+                        Restore.of(destination, new Choice(named, limit, Optional.of(target)), order, messages);
+                String command = commandFor(restore, destination);
+                messages.say("restoring " + restore.description());
+                messages.say(REPEATS + command);
+                try (WarningOnSignal signal = new WarningOnSignal(terminal())) {
+                    signal.set(REPEATS + command);
+                    write(restore, client, target, messages);
+                } catch (IOException | Failure e) {
+                    terminal().endProgress();
+                    throw new Failure(e.getMessage() + "; " + REPEATS + command, e);
                 }
             }
             return 0;
@@ -122,13 +144,14 @@ final class RestoreCommand extends Subcommand {
     private Restore.Order order() throws Misuse {
         if (verifies && replaces) {
             throw new Misuse("--verify writes nothing, so it takes no --replace");
+        } else if (verifies && ignoresLinks) {
+            throw new Misuse("--verify writes nothing, so it takes no --ignore-links");
         } else if (share != null && name == null && before == null) {
             throw new Misuse("--share needs --name or --before, so that all processes read the same backup");
         } else if (!prefix.isEmpty()) {
             Keys.of(prefix);
         }
         try {
-
             return new Restore.Order(
                     prefix, share == null ? Share.ALL : Share.parse(share), skipsDamaged || verifies, skipsDamaged);
         } catch (IllegalArgumentException e) {
@@ -144,22 +167,46 @@ final class RestoreCommand extends Subcommand {
                 + " read; all checksums and counts are right");
     }
 
-    private void write(Restore restore, StatorClient client, JobMessages messages)
+    /** Names the backup, since a newer one may exist by the time that the user repeats the restore. */
+    private String commandFor(Restore restore, Destination destination) {
+        String folder = restore.folderName();
+        List<String> first = BackupNames.isValid(folder)
+                ? List.of("--from", destination.shown(""), "--name", folder)
+                : List.of("--from", destination.shown(folder));
+        return RepeatedCommand.of(own.commandLine().getParseResult(), first, Set.of("--from", "--name", "--before"));
+    }
+
+    private void write(Restore restore, StatorClient client, Target target, JobMessages messages)
             throws IOException, InterruptedException, ExecutionException, Failure {
-        messages.say("restoring " + restore.description());
+        if (ignoresLinks) {
+            target.linksNotInStep().forEach(link -> messages.warn(link + ", so its deletes may undo the restore"));
+        } else {
+            LinkCheck.awaitInStep(target, () -> afterASecond(client), messages);
+        }
         client.ringKnown().get();
-        Import work = new Import(client, replaces, line -> {});
+        Import work = new Import(client, replaces, target::keepsSiblings, line -> {});
         BatchReport report;
         try {
-            restore.writeTo(work);
+            restore.writeTo(work, target);
         } finally {
             report = work.end();
             ImportSummary.print(report, terminal());
         }
         ImportSummary.requireRestored(report, terminal());
         restore.requireWhole();
+        restore.end(target);
         if (restore.keysWanted() == 0 && !prefix.isEmpty() && share == null) {
-            messages.warn("no key of the backup begins with " + Shown.quoted(prefix));
+            messages.warn("no key of the backup begins with " + Shown.quoted(prefix)
+                    + "; if such keys were deleted before it, choose an earlier one with --before or --name");
         }
+        if (!target.keepsSiblings() && restore.keysWithSiblings() > 0) {
+            messages.warn("the store has LastWriteWins, so it keeps only the newest sibling of "
+                    + Keys.counted(restore.keysWithSiblings()));
+        }
+    }
+
+    private static Target afterASecond(StatorClient client) throws IOException, InterruptedException {
+        Thread.sleep(1_000);
+        return Target.of(client);
     }
 }

@@ -31,7 +31,11 @@ record Terminal(InputStream in, Output out, PrintStream err, boolean isWatched) 
     /** Prints a line about input that is not heeded, or a result that may be less than the user expects. */
     void warn(String text) {
         endProgress();
-        err.println("stator: warning: " + CurrentProcess.withCommand(text));
+        err.println(warning(text));
+    }
+
+    static String warning(String text) {
+        return "stator: warning: " + CurrentProcess.withCommand(text);
     }
 
     /** Removes the line of the progress. */

@@ -2,7 +2,7 @@ package dev.stator.cli;
 
 import org.jspecify.annotations.Nullable;
 
-/** Tells the user what goes on in the background if Ctrl-C or SIGTERM ends the command before this is closed. */
+/** Tells the user what goes on, or how to continue, if Ctrl-C or SIGTERM ends the command before this is closed. */
 final class WarningOnSignal implements AutoCloseable {
     private volatile @Nullable String goesOn;
 

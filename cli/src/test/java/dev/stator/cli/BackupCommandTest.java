@@ -7,20 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.backup.Backup;
 import dev.stator.cli.backup.Destination;
-import dev.stator.cli.backup.Messages;
 import dev.stator.cli.backup.Share;
-import dev.stator.cli.backup.Source;
-import dev.stator.client.Address;
-import dev.stator.client.ClientConfig;
-import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,9 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Backs a store up to a directory: whole, interrupted, in shares, and beside other backups. */
 class BackupCommandTest {
-    private static final Backup.Limits PAGE_A_PART =
-            new Backup.Limits(1, Duration.ZERO, Duration.ofMillis(200), Duration.ofMillis(20));
-
     @TempDir
     private Path directory;
 
@@ -90,8 +80,8 @@ class BackupCommandTest {
     @Test
     void rerunContinuesEachRangeBehindItsLastPart() throws Exception {
         scene.keys.refuseLists(query -> query.contains("after="), "no quorum");
-        assertThatThrownBy(() -> run(
-                        new Backup.Order(Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty())))
+        assertThatThrownBy(() -> run(new Backup.Order(
+                        Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty(), false)))
                 .hasMessageContainingAll("is incomplete", "no quorum");
         String name = scene.listed().get(0).replace(" incomplete", "");
         JsonNode checkpoint = anyCheckpoint(name);
@@ -140,7 +130,7 @@ class BackupCommandTest {
     @Test
     void lastShareCopiesTheRangesOfOneThatNeverRuns() throws Exception {
         List<String> said = run(new Backup.Order(
-                Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2))));
+                Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2)), false));
 
         assertThat(said).contains("the other shares make no progress, so this one copies their 2 ranges");
         assertThat(scene.parts("one")).hasSizeGreaterThan(4);
@@ -262,31 +252,7 @@ class BackupCommandTest {
         }
     }
 
-    /** Runs a backup with short limits, and returns its warnings. */
     private List<String> run(Backup.Order order) throws Exception {
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        Messages messages = new Messages() {
-            @Override
-            public void say(String line) {}
-
-            @Override
-            public void warn(String text) {
-                warnings.add(text);
-            }
-
-            @Override
-            public void progress(String line) {}
-        };
-        ClientConfig config = new ClientConfig(
-                List.of(Address.parse(scene.store.url())),
-                Optional.of(Files.readString(scene.store.ca())),
-                Duration.ofSeconds(5),
-                8,
-                false);
-        try (StatorClient client = StatorClient.open(config);
-                Destination destination = Destination.of(scene.place.toString())) {
-            new Backup(Source.of(client), destination, order, PAGE_A_PART, messages).run();
-        }
-        return warnings;
+        return scene.run(order, Destination.of(scene.place.toString()));
     }
 }

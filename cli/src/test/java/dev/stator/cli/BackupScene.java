@@ -2,16 +2,28 @@ package dev.stator.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.backup.Backup;
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.RecordedMessages;
+import dev.stator.cli.backup.Source;
+import dev.stator.client.Address;
+import dev.stator.client.ClientConfig;
+import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A store of 20 keys in memory, and a directory for its backups. */
 final class BackupScene implements AutoCloseable {
+    private static final Backup.Limits PAGE_A_PART =
+            new Backup.Limits(1, Duration.ZERO, Duration.ofMillis(200), Duration.ofMillis(20));
+
     final MemoryKeys keys = new MemoryKeys();
     final FakeStore store;
     final Path place;
@@ -28,6 +40,22 @@ final class BackupScene implements AutoCloseable {
 
     Called restore(String... more) {
         return Called.with(store.called(words("restore", "--from", more)));
+    }
+
+    /** Runs a backup with a part for each page, and returns its warnings. */
+    List<String> run(Backup.Order order, Destination destination) throws Exception {
+        RecordedMessages messages = new RecordedMessages();
+        ClientConfig config = new ClientConfig(
+                List.of(Address.parse(store.url())),
+                Optional.of(Files.readString(store.ca())),
+                Duration.ofSeconds(5),
+                8,
+                false);
+        try (StatorClient client = StatorClient.open(config);
+                destination) {
+            new Backup(Source.of(client), destination, order, PAGE_A_PART, messages).run();
+        }
+        return messages.warnings;
     }
 
     /** Serves an empty store from now on. */
@@ -51,8 +79,12 @@ final class BackupScene implements AutoCloseable {
     }
 
     List<Path> parts(String backup) throws IOException {
+        return files(backup, ".zst");
+    }
+
+    List<Path> files(String backup, String ending) throws IOException {
         try (Stream<Path> files = Files.list(place.resolve(backup))) {
-            return files.filter(file -> file.toString().endsWith(".zst"))
+            return files.filter(file -> file.toString().endsWith(ending))
                     .sorted()
                     .toList();
         }

@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,10 +22,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps keys in memory behind the parts of the HTTP API that bulk commands use. A context is the number of the last
- * write that it covers. A page has two keys, and the store has four partitions.
+ * write that it covers, and that of a put also has the number of that put. A page has two keys, and the store has four partitions.
  */
 final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +43,7 @@ final class MemoryKeys implements HttpHandler {
     }
 
     private final NavigableMap<String, List<Version>> keys = new TreeMap<>();
-    private final Set<String> writeIds = new HashSet<>();
+    private final Map<String, Integer> writeIds = new HashMap<>();
     private final List<String> refusals = new ArrayList<>();
     private final Set<String> acknowledged = new HashSet<>();
     private final List<String> lists = new ArrayList<>();
@@ -49,6 +51,7 @@ final class MemoryKeys implements HttpHandler {
     private String listRefusal = "";
     private String ring = "";
     private String conflictResolution = "Siblings";
+    private List<Map<String, String>> links = List.of();
     private String name = "cart";
     private String clusterId = "first";
     private int writes;
@@ -65,6 +68,15 @@ final class MemoryKeys implements HttpHandler {
     /** Describes the ring with this JSON. */
     synchronized void hasRing(String json) {
         ring = json;
+    }
+
+    synchronized void hasLink(String store, String state) {
+        links = List.of(Map.of("name", store, "state", state, "message", ""));
+    }
+
+    /** Deletes the keys that the test accepts. */
+    synchronized void lose(Predicate<String> isDeleted) {
+        keys.keySet().removeIf(isDeleted);
     }
 
     synchronized void hasConflictResolution(String mode) {
@@ -101,9 +113,13 @@ final class MemoryKeys implements HttpHandler {
         now = time;
     }
 
-    /** Refuses all puts of this key. */
-    synchronized void refuse(String key) {
-        refusals.add(key);
+    /** Refuses all puts of this key, or of this value. */
+    synchronized void refuse(String text) {
+        refusals.add(text);
+    }
+
+    synchronized void refuseNothing() {
+        refusals.clear();
     }
 
     /** Does the next puts, and answers that it does not know whether they are on enough disks. */
@@ -147,6 +163,8 @@ final class MemoryKeys implements HttpHandler {
                     name,
                     "clusterId",
                     clusterId,
+                    "links",
+                    links,
                     "settings",
                     Map.of("partitions", 4, "conflictResolution", conflictResolution));
             answer(exchange, 200, "application/json", JSON.writeValueAsBytes(store));
@@ -194,16 +212,18 @@ final class MemoryKeys implements HttpHandler {
     }
 
     private void put(HttpExchange exchange, String key, byte[] value) throws IOException {
-        if (refusals.contains(key)) {
+        if (refusals.contains(key) || refusals.contains(new String(value, StandardCharsets.UTF_8))) {
             problem(exchange, 413, "{\"detail\":\"the value is too large\\u001b[2J\",\"outcome\":\"not-applied\"}");
             return;
         }
         String id = header(exchange, "Stator-Write-Id");
-        if (writeIds.add(key + " " + id)) {
-            String context = header(exchange, "Stator-Context");
-            int seen = context.isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(context);
+        String context = header(exchange, "Stator-Context");
+        if (writeIds.putIfAbsent(key + " " + id, writes + 1) == null) {
+            List<Integer> seen = Stream.of((context.isEmpty() ? "" + writes : context).split(",", -1))
+                    .map(Integer::valueOf)
+                    .toList();
             List<Version> versions = keys.computeIfAbsent(key, unused -> new ArrayList<>());
-            versions.removeIf(version -> version.number() <= seen);
+            versions.removeIf(version -> version.number() <= seen.get(0) || seen.contains(version.number()));
             versions.add(new Version(
                     ++writes, header(exchange, "Content-Type"), value, now, header(exchange, "Stator-Ttl")));
         }
@@ -213,6 +233,8 @@ final class MemoryKeys implements HttpHandler {
             return;
         }
         acknowledged.add(key);
+        exchange.getResponseHeaders()
+                .set("Stator-Context", (context.isEmpty() ? "0" : context) + "," + writeIds.get(key + " " + id));
         answer(exchange, 204, "text/plain", new byte[0]);
     }
 
@@ -275,7 +297,7 @@ final class MemoryKeys implements HttpHandler {
 
     private void answer(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", type);
-        exchange.getResponseHeaders().set("Stator-Context", Integer.toString(writes));
+        exchange.getResponseHeaders().putIfAbsent("Stator-Context", List.of(Integer.toString(writes)));
         exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
         if (body.length > 0) {
             exchange.getResponseBody().write(body);

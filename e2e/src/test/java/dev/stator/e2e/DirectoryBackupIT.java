@@ -13,6 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class DirectoryBackupIT {
             spec:
               replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
               partitions: 16
+              limits: {maxSiblings: 10}
               nodePools: [{name: std, replicas: 1}]
             """;
 
@@ -44,7 +46,10 @@ class DirectoryBackupIT {
                 "{\"key\":\"two\",\"versions\":[{\"value\":\"YQ==\",\"contentType\":\"text/a\"},{\"value\":\"Yg==\"}]}",
                 "{\"key\":\"session\",\"value\":\"\",\"expires\":\"" + end + "\"}",
                 "{\"keyBase64\":\"/wo=\",\"value\":\"no text\"}"));
-        IntStream.range(0, 500).forEach(i -> lines.add("{\"key\":\"user/" + i + "\",\"value\":\"" + i + "\"}"));
+        lines.add(IntStream.range(0, 14)
+                .mapToObj(i -> "{\"value\":\"YQ==\",\"contentType\":\"text/" + i + "\"}")
+                .collect(Collectors.joining(",", "{\"key\":\"merged\",\"versions\":[", "]}")));
+        IntStream.range(0, 499).forEach(i -> lines.add("{\"key\":\"user/" + i + "\",\"value\":\"" + i + "\"}"));
         Files.write(directory.resolve("keys.jsonl"), lines);
         try (Cluster cart = Cluster.in(shell, ".stator/cart");
                 Cluster small = Cluster.in(shell, "small")) {
@@ -59,6 +64,14 @@ class DirectoryBackupIT {
             assertThat(expiry(small))
                     .isBetween(expiry(cart).minusSeconds(10), expiry(cart).plusSeconds(10));
             assertThat(small.stator("backup", "--to", "again").orFail().out()).contains("503 keys", "in 16 parts");
+
+            small.stator("delete", "--prefix", "user/", "--yes").orFail();
+            assertThat(small.stator("backup", "--to", "again", "--keep", "1")
+                            .orFail()
+                            .err())
+                    .contains("it has 503 keys");
+            assertThat(small.stator("restore", "--from", "again").err())
+                    .contains("has 4 keys", "choose one with --name");
         }
     }
 

@@ -42,6 +42,9 @@ class LinksIT {
                 put(inEu, LARGE, "x".repeat(1 << 20), WriteOptions.PLAIN);
                 eu.stator("delete", "gone").orFail();
                 eu.awaitLink("Unreachable");
+                eu.stator("backup", "--to", "backups").orFail();
+                assertThat(eu.stator("restore", "--from", "backups").err())
+                        .contains("the link to us is Unreachable", "nothing was restored");
                 eu.stator("down").orFail();
                 us.upAgain().orFail();
                 put(inUs, CART, "tea", WriteOptions.PLAIN);

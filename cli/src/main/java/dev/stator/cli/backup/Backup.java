@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +16,7 @@ import java.util.stream.IntStream;
  *
  * <ol>
  *   <li>It continues the backup that is named or was interrupted, or writes the header of a new one.
- *   <li>It copies its share of the ranges, from their checkpoints on.
+ *   <li>It verifies the parts of earlier runs, and copies its share of the ranges, from their checkpoints on.
  *   <li>The last share waits for the other ranges. If none of them advances for a while, it copies them itself.
  *   <li>It checks that all parts are at the destination, and writes the manifest.
  *   <li>Only then does it delete older backups.
@@ -29,17 +27,16 @@ import java.util.stream.IntStream;
 public final class Backup {
     static final int RANGES_MAX = 64;
 
-    private static final DateTimeFormatter TIME_IN_NAME =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
     /**
      * What the user asks for.
      *
      * @param owner empty for the store itself
      * @param keep how many complete backups stay, this one included; empty for all
      * @param share empty if this is the only process
+     * @param resumes whether an incomplete backup of that name is continued however old it is
      */
-    public record Order(Optional<String> name, Optional<String> owner, OptionalInt keep, Optional<Share> share) {}
+    public record Order(
+            Optional<String> name, Optional<String> owner, OptionalInt keep, Optional<Share> share, boolean resumes) {}
 
     /**
      * @param partBytes a part ends with the page that reaches this length
@@ -54,6 +51,7 @@ public final class Backup {
 
     private final Source source;
     private final Destination destination;
+    private final Catalog catalog;
     private final Order order;
     private final Limits limits;
     private final Messages messages;
@@ -61,23 +59,19 @@ public final class Backup {
     public Backup(Source source, Destination destination, Order order, Limits limits, Messages messages) {
         this.source = source;
         this.destination = destination;
+        this.catalog = new Catalog(destination, messages);
         this.order = order;
         this.limits = limits;
         this.messages = messages;
     }
 
-    /** Returns the backups of a destination, the oldest first. */
-    public static List<Summary> list(Destination destination) throws IOException {
-        return BackupFolder.all(destination);
-    }
-
     /** @throws IOException with the cause for the user, whatever has failed */
     public void run() throws IOException, InterruptedException {
         Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS); // before any share can have read a key
-        if (new BackupFolder(destination, "").exists()) {
+        if (catalog.top().isPresent()) {
             throw new IOException(destination.shown("") + " is itself a backup; name the location that holds it");
         }
-        String newName = order.name().orElse(source.name() + "-" + TIME_IN_NAME.format(now));
+        String newName = order.name().orElse(BackupNames.byDefault(source.name(), now));
         Header fresh = new Header(
                 Header.FORMAT,
                 newName,
@@ -88,7 +82,6 @@ public final class Backup {
                 source.ranges());
         BackupFolder folder = order.name().isPresent() ? new BackupFolder(destination, newName) : unnamed(fresh);
         Header header = begin(folder, fresh);
-        Optional<String> absence = source.absentWriteQuorum();
         boolean isComplete;
         try {
             isComplete = complete(folder, header);
@@ -98,37 +91,43 @@ public final class Backup {
                             + e.getMessage(),
                     e);
         }
+        List<String> warnings = MissingWrites.recorded(folder, folder.files());
+        for (String reason : warnings) {
+            messages.warn("the backup may lack writes"
+                    + (order.keep().isPresent() ? ", so --keep does not count it and deletes nothing: " : ": ")
+                    + reason);
+        }
         if (isComplete) {
             deleteCheckpoints(folder);
-            Optional<String> gap = absence.isPresent() ? absence : source.absentWriteQuorum();
-            if (gap.isPresent()) {
-                messages.warn(gap.get() + ", so the backup lacks any write that only they have"
-                        + (order.keep().isPresent() ? "; --keep deletes nothing this time" : ""));
-            } else if (order.keep().isPresent()) {
+            if (order.keep().isPresent() && warnings.isEmpty()) {
                 deleteOlder(folder, header, order.keep().getAsInt());
             }
         }
     }
 
     private BackupFolder unnamed(Header fresh) throws IOException {
-        List<Summary> all = list(destination);
+        List<Summary> all = catalog.all();
         return new BackupFolder(
                 destination, Retention.resumable(all, fresh).orElse(Retention.unusedName(all, fresh.name())));
     }
 
     private Header begin(BackupFolder folder, Header fresh) throws IOException {
-        Optional<Summary> found = folder.summary();
+        Optional<Summary> found = catalog.find(folder.name());
         if (found.isEmpty()) {
             Header header = fresh.named(folder.name());
-            folder.write(header);
-            messages.say("backing up " + Shown.all(source.name()) + " to " + folder.shown());
-            if (header.ranges() == 1) {
-                messages.warn("the store runs an older release: it is read in one range, and from R replicas only");
+            try {
+                folder.writeJson(BackupFolder.HEADER, header);
+                messages.say("backing up " + Shown.all(source.name()) + " to " + folder.shown());
+                if (header.ranges() == 1) {
+                    messages.warn("the store runs an older release: it is read in one range, and from R replicas only");
+                }
+                return header;
+            } catch (IOException e) { // A write-once bucket refuses the header if another share has just written it.
+                found = Optional.of(catalog.find(folder.name()).orElseThrow(() -> e));
             }
-            return header;
         }
         Optional<String> reason = Retention.reasonAgainstContinuing(
-                found.get(), fresh, order.share().isPresent());
+                found.get(), fresh, order.share().isPresent(), order.resumes());
         if (reason.isPresent()) {
             throw new IOException("the backup " + folder.shown() + " " + reason.get() + "; choose another --name");
         }
@@ -144,23 +143,28 @@ public final class Backup {
         Optional<Manifest> manifest = folder.manifest();
         if (manifest.isEmpty()) {
             List<Integer> all = IntStream.range(0, header.ranges()).boxed().toList();
-            RangeCopies copies = new RangeCopies(source, folder, header.ranges(), limits, messages);
-            copies.refresh(share.of(all));
-            long keysBefore = Manifest.sum(copies.parts(all), Part::keys);
+            Checkpoints checkpoints = new Checkpoints(folder, header.ranges());
+            RangeCopies copies = new RangeCopies(source, folder, checkpoints, header.ranges(), limits, messages);
+            List<Integer> answeredFor = share.isLast() ? all : share.of(all);
+            checkpoints.refresh(answeredFor);
+            copies.verify(answeredFor);
+            List<Integer> own = all.stream()
+                    .filter(range -> share.of(all).contains(range) || checkpoints.isDamaged(range))
+                    .toList();
+            long keysBefore = Manifest.sum(checkpoints.parts(own), Part::keys);
             if (keysBefore > 0) {
                 messages.say("an earlier run has copied " + Counts.of(keysBefore, "key"));
             }
-            copy(copies, share.of(all), folder);
+            copy(copies, own, folder);
             if (!share.isLast()) {
                 messages.say("share " + share + " has copied "
-                        + Counts.of(Manifest.sum(copies.parts(all), Part::keys), "key")
+                        + Counts.of(Manifest.sum(checkpoints.parts(own), Part::keys), "key")
                         + "; the last share completes the backup");
                 return false;
             }
-            manifest = folder.manifest();
+            manifest = awaitOthers(copies, checkpoints, all, folder);
             if (manifest.isEmpty()) {
-                awaitOthers(copies, all);
-                manifest = Optional.of(writeManifest(folder, header, copies.parts(all)));
+                manifest = Optional.of(writeManifest(folder, header, checkpoints.parts(all)));
             }
         }
         messages.say("the backup " + folder.name() + " is complete: "
@@ -181,22 +185,28 @@ public final class Backup {
         }
     }
 
-    private void awaitOthers(RangeCopies copies, List<Integer> all) throws IOException, InterruptedException {
+    /** Returns the manifest if another process has written it, and has deleted the checkpoints. */
+    private Optional<Manifest> awaitOthers(
+            RangeCopies copies, Checkpoints checkpoints, List<Integer> all, BackupFolder folder)
+            throws IOException, InterruptedException {
         long advancedNanos = System.nanoTime();
-        while (!copies.unfinished(all).isEmpty()) {
-            if (copies.refresh(copies.unfinished(all))) {
+        Optional<Manifest> manifest = folder.manifest();
+        while (manifest.isEmpty() && !checkpoints.unfinished(all).isEmpty()) {
+            if (checkpoints.refresh(checkpoints.unfinished(all))) {
                 advancedNanos = System.nanoTime();
             }
-            List<Integer> left = copies.unfinished(all);
+            List<Integer> left = checkpoints.unfinished(all);
             if (System.nanoTime() - advancedNanos > limits.stallTime().toNanos()) {
                 messages.warn("the other shares make no progress, so this one copies their "
                         + Counts.of(left.size(), "range"));
-                copies.copy(left);
+                copy(copies, left, folder);
             } else if (!left.isEmpty()) {
                 messages.progress("waiting for " + Counts.of(left.size(), "range") + " of other shares");
                 Thread.sleep(limits.pollTime().toMillis());
             }
+            manifest = folder.manifest();
         }
+        return manifest;
     }
 
     private static Manifest writeManifest(BackupFolder folder, Header header, List<Part> parts) throws IOException {
@@ -205,8 +215,12 @@ public final class Backup {
             throw new IOException(damage.get());
         }
         Manifest manifest = Manifest.of(header, Instant.now().truncatedTo(ChronoUnit.MILLIS), parts);
-        folder.write(manifest);
-        return manifest;
+        try {
+            folder.writeJson(BackupFolder.MANIFEST, manifest);
+            return manifest;
+        } catch (IOException e) { // A write-once bucket refuses the manifest if another process has just written one.
+            return folder.manifest().filter(found -> !found.equals(manifest)).orElseThrow(() -> e);
+        }
     }
 
     private void deleteCheckpoints(BackupFolder folder) throws InterruptedException {
@@ -217,15 +231,23 @@ public final class Backup {
         }
     }
 
+    /** A backup that cannot be deleted may be locked on purpose. It is named, and the others are deleted. */
     private void deleteOlder(BackupFolder folder, Header header, int keep) throws IOException, InterruptedException {
+        Retention.Plan plan;
         try {
-            for (String name : Retention.unwanted(list(destination), header, keep, Instant.now())) {
-                new BackupFolder(destination, name).delete();
-                messages.say("deleted the older backup " + Shown.all(name));
-            }
+            plan = Retention.plan(catalog.all(), header, keep, Instant.now());
         } catch (IOException e) {
             throw new IOException(
                     "the backup " + folder.name() + " is complete, but --keep has failed: " + e.getMessage(), e);
+        }
+        plan.spared().forEach(messages::warn);
+        for (String name : plan.unwanted()) {
+            try {
+                new BackupFolder(destination, name).delete();
+                messages.say("deleted the older backup " + Shown.all(name));
+            } catch (IOException e) {
+                messages.warn("--keep cannot delete the backup " + Shown.all(name) + ": " + e.getMessage());
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.stator.cli.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,14 +10,14 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files of one backup (docs/BACKUP.md, "Format"). Any thread.
@@ -23,9 +25,10 @@ import java.util.regex.Pattern;
  * @param name of the folder; empty if the destination itself is that folder
  */
 record BackupFolder(Destination destination, String name) {
-    private static final String HEADER = "backup.json";
-    private static final String MANIFEST = "manifest.json";
-    private static final Pattern CHECKPOINT = Pattern.compile("checkpoint-[0-9]+-of-[0-9]+\\.json");
+    static final String HEADER = "backup.json";
+    static final String MANIFEST = "manifest.json";
+
+    private static final int TEXT_BYTES_MAX = 2_000;
     private static final String NO_JSON = "it is truncated, or not the JSON of a backup";
     private static final int DELETES_AT_ONCE = 16;
 
@@ -36,56 +39,13 @@ record BackupFolder(Destination destination, String name) {
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
-    /** Returns the backups of a destination, the oldest first. */
-    static List<Summary> all(Destination destination) throws IOException {
-        List<Summary> all = new ArrayList<>();
-        for (String name : destination.folders()) {
-            new BackupFolder(destination, name).summary().ifPresent(all::add);
-        }
-        all.sort(Summary.OLDEST_FIRST);
-        return all;
-    }
-
-    /** Returns whether the folder holds a backup, complete or not. */
-    boolean exists() throws IOException {
-        return isBackup(files());
-    }
-
-    private static boolean isBackup(Map<String, Destination.FileInfo> files) {
-        return files.containsKey(HEADER) || files.containsKey(MANIFEST);
+    /** Keeps two processes that work on one backup from giving two files the same name. */
+    static String randomPartOfName() {
+        return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
     }
 
     Map<String, Destination.FileInfo> files() throws IOException {
         return destination.files(name);
-    }
-
-    /** Returns nothing if the folder holds no backup. */
-    Optional<Summary> summary() throws IOException {
-        Map<String, Destination.FileInfo> files = files();
-        if (!isBackup(files)) {
-            return Optional.empty();
-        }
-        Instant changed = files.values().stream()
-                .map(Destination.FileInfo::modified)
-                .max(Instant::compareTo)
-                .orElseThrow();
-        try {
-            Optional<Manifest> manifest = files.containsKey(MANIFEST) ? manifest() : Optional.empty();
-            Optional<Header> header = manifest.isPresent() ? manifest.map(Manifest::backup) : header();
-            Optional<String> damage = manifest.flatMap(whole -> damage(whole.parts(), files));
-            return Optional.of(new Summary(name, header, manifest.map(Manifest::contents), changed, damage));
-        } catch (DamagedFile e) {
-            return Optional.of(new Summary(
-                    name, headerIfWhole(), Optional.empty(), changed, Optional.of(String.valueOf(e.getMessage()))));
-        }
-    }
-
-    private Optional<Header> headerIfWhole() throws IOException {
-        try {
-            return header();
-        } catch (DamagedFile e) {
-            return Optional.empty();
-        }
     }
 
     /** Returns the first part that is missing or has another length, and how many others do. */
@@ -119,36 +79,16 @@ record BackupFolder(Destination destination, String name) {
         }
     }
 
-    /** A damaged checkpoint counts as none: its range is copied again. */
-    Checkpoint checkpoint(int range, int ranges) throws IOException {
-        try {
-            return read(checkpointName(range, ranges), Checkpoint.class).orElse(Checkpoint.START);
-        } catch (DamagedFile e) {
-            return Checkpoint.START;
-        }
-    }
-
-    void write(Header header) throws IOException {
-        write(HEADER, header);
-    }
-
-    void write(Manifest manifest) throws IOException {
-        write(MANIFEST, manifest);
-    }
-
-    void write(Checkpoint checkpoint, int range, int ranges) throws IOException {
-        write(checkpointName(range, ranges), checkpoint);
-    }
-
-    private static String checkpointName(int range, int ranges) {
-        return String.format(Locale.ROOT, "checkpoint-%02d-of-%02d.json", range, ranges);
-    }
-
     Destination.Draft create(String file) throws IOException {
         return destination.create(path(file));
     }
 
-    Optional<FileChannel> open(String file) throws IOException {
+    /** @throws DamagedFile if the part is missing */
+    FileChannel open(Part part) throws IOException {
+        return open(part.file()).orElseThrow(() -> new DamagedFile(part.missing()));
+    }
+
+    private Optional<FileChannel> open(String file) throws IOException {
         return destination.open(path(file));
     }
 
@@ -157,32 +97,55 @@ record BackupFolder(Destination destination, String name) {
      * be about to write a manifest that does.
      */
     void deleteCheckpoints() throws IOException, InterruptedException {
-        delete(BackupFolder::isTemporary);
+        deleteAll(BackupFolder::isTemporary);
     }
 
     /** Deletes the backup, and no other files of its folder. After an interruption it is an incomplete backup. */
     void delete() throws IOException, InterruptedException {
-        destination.delete(path(MANIFEST));
-        delete(file -> isTemporary(file) || Part.FILE.matcher(file).matches());
-        destination.delete(path(HEADER));
+        delete(MANIFEST);
+        deleteAll(file -> isTemporary(file)
+                || Stream.of(Part.FILE, MissingWrites.FILE, RestoreMarker.FILE)
+                        .anyMatch(names -> names.matcher(file).matches()));
+        delete(HEADER);
+    }
+
+    void delete(String file) throws IOException {
+        destination.delete(path(file));
+    }
+
+    /** Returns false if the file stays, as in a write-once bucket. */
+    boolean tryDelete(String file) {
+        try {
+            delete(file);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static boolean isTemporary(String file) {
-        return CHECKPOINT.matcher(file).matches() || file.endsWith(DirectoryDestination.DRAFT_ENDING);
+        return Checkpoints.FILE.matcher(file).matches() || file.endsWith(DirectoryDestination.DRAFT_ENDING);
     }
 
-    private void delete(Predicate<String> isUnwanted) throws IOException, InterruptedException {
-        Parallel.forEach(
-                files().keySet().stream().filter(isUnwanted).toList(),
-                DELETES_AT_ONCE,
-                file -> destination.delete(path(file)));
+    private void deleteAll(Predicate<String> isUnwanted) throws IOException, InterruptedException {
+        Parallel.forEach(files().keySet().stream().filter(isUnwanted).toList(), DELETES_AT_ONCE, this::delete);
     }
 
     String shown() {
         return destination.shown(name);
     }
 
-    private <T> Optional<T> read(String file, Class<T> type) throws IOException {
+    Optional<String> readText(String file) throws IOException {
+        Optional<FileChannel> found = open(file);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        try (FileChannel channel = found.get()) {
+            return Optional.of(new String(new ChannelInput(channel).readNBytes(TEXT_BYTES_MAX), UTF_8).strip());
+        }
+    }
+
+    <T> Optional<T> read(String file, Class<T> type) throws IOException {
         Optional<FileChannel> found = open(file);
         if (found.isEmpty()) {
             return Optional.empty();
@@ -199,10 +162,17 @@ record BackupFolder(Destination destination, String name) {
         }
     }
 
-    private void write(String file, Object value) throws IOException {
-        byte[] json = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
+    void writeText(String file, String line) throws IOException {
+        write(file, (line + "\n").getBytes(UTF_8));
+    }
+
+    void writeJson(String file, Object value) throws IOException {
+        write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(value));
+    }
+
+    private void write(String file, byte[] bytes) throws IOException {
         try (Destination.Draft draft = create(file)) {
-            draft.write(json, 0, json.length);
+            draft.write(bytes, 0, bytes.length);
             draft.publish();
         }
     }

@@ -37,6 +37,11 @@ public interface Destination extends Closeable {
     /** Returns the names of the folders at the top. */
     List<String> folders() throws IOException;
 
+    /** Returns when a folder last gained or lost a file, where that is known without permission to list it. */
+    default Optional<Instant> folderModified(String folder) {
+        return Optional.empty();
+    }
+
     /** Returns the files in a folder, by their names in it. The name of the top folder is empty. */
     Map<String, FileInfo> files(String folder) throws IOException;
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,15 @@ final class DirectoryDestination implements Destination {
                 .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !entry.endsWith("lost+found"))
                 .map(entry -> entry.getFileName().toString())
                 .toList();
+    }
+
+    @Override
+    public Optional<Instant> folderModified(String folder) {
+        try {
+            return Optional.of(Files.getLastModifiedTime(root.resolve(folder)).toInstant());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -1,8 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
 import java.time.Instant;
-import java.util.regex.Pattern;
 
 /**
  * What is known of a backup when it begins.
@@ -17,23 +15,10 @@ import java.util.regex.Pattern;
 public record Header(int format, String name, String store, String clusterId, String owner, Instant began, int ranges) {
     static final int FORMAT = 1;
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-
     public Header {
         if (ranges < 1 || ranges > Backup.RANGES_MAX) {
             throw new IllegalArgumentException("a backup has 1 to " + Backup.RANGES_MAX + " ranges, not " + ranges);
         }
-    }
-
-    /** @throws IllegalArgumentException if no backup can have this name */
-    public static String requireName(String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "the name of a backup begins with a letter or digit, and has up to 128 letters,"
-                            + " digits, '.', '_' and '-', not "
-                            + Shown.quoted(name));
-        }
-        return name;
     }
 
     Header named(String other) {

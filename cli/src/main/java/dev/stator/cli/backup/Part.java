@@ -1,10 +1,13 @@
 package dev.stator.cli.backup;
 
 import dev.stator.cli.data.Shown;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * A file with some keys of one range: JSON Lines as an export has them, compressed with Zstandard.
@@ -25,11 +28,24 @@ record Part(String file, long keys, long bytes, String sha256) {
     /** The name is random in part, so that two processes that work on one range never replace each other's files. */
     static String newName(int range, int number) {
         return String.format(
-                Locale.ROOT,
-                "part-%02d-%04d-%08x.jsonl.zst",
-                range,
-                number,
-                ThreadLocalRandom.current().nextInt());
+                Locale.ROOT, "part-%02d-%04d-%s.jsonl.zst", range, number, BackupFolder.randomPartOfName());
+    }
+
+    /** @throws DamagedFile unless the file has the length and the checksum of this part */
+    void requireIn(FileChannel channel) throws IOException {
+        Optional<String> wrongLength = wrongLength(channel.size());
+        if (wrongLength.isPresent()) {
+            throw new DamagedFile(wrongLength.get());
+        }
+        String actual;
+        try {
+            actual = DigestUtils.sha256Hex(new BufferedInputStream(new ChannelInput(channel), 1 << 16));
+        } catch (IOException e) {
+            throw new DamagedFile(file + " cannot be read: " + e.getMessage(), e);
+        }
+        if (!actual.equals(sha256)) {
+            throw new DamagedFile(file + " does not have the checksum that it was written with");
+        }
     }
 
     /** Returns what is wrong with a file of this length; empty if it has the right one. */

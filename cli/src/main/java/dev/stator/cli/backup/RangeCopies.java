@@ -4,17 +4,15 @@ import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.ProgressLine;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 
 /**
  * Copies ranges of the ring into the folder of a backup, several at a time. A range is a series of parts. Its
- * checkpoint is written after each part, so it names only parts that exist. Two processes may copy the same range: each
- * checkpoint is whole by itself.
+ * checkpoint is written after each part, so it names only parts that exist.
  */
 final class RangeCopies {
     private static final int RANGES_AT_ONCE = 4;
@@ -24,47 +22,55 @@ final class RangeCopies {
     private final int ranges;
     private final Backup.Limits limits;
     private final ProgressLine progress;
-    private final Map<Integer, Checkpoint> known = new ConcurrentHashMap<>();
+    private final Messages messages;
+    private final Checkpoints checkpoints;
+    private final MissingWrites missingWrites;
     private final AtomicLong keysCopied = new AtomicLong();
 
-    RangeCopies(Source source, BackupFolder folder, int ranges, Backup.Limits limits, Messages messages) {
+    RangeCopies(
+            Source source,
+            BackupFolder folder,
+            Checkpoints checkpoints,
+            int ranges,
+            Backup.Limits limits,
+            Messages messages) {
         this.source = source;
         this.folder = folder;
+        this.checkpoints = checkpoints;
         this.ranges = ranges;
         this.limits = limits;
+        this.messages = messages;
         this.progress = new ProgressLine(messages::progress);
+        this.missingWrites = new MissingWrites(source, folder);
     }
 
-    /** Reads the checkpoints of these ranges, and returns whether any has changed. One with a damaged part is void. */
-    boolean refresh(List<Integer> wanted) throws IOException, InterruptedException {
-        Map<Integer, Checkpoint> read = new ConcurrentHashMap<>();
-        Parallel.forEach(wanted, RANGES_AT_ONCE, range -> read.put(range, folder.checkpoint(range, ranges)));
-        Map<String, Destination.FileInfo> files = folder.files();
-        read.replaceAll((range, checkpoint) ->
-                BackupFolder.damage(checkpoint.parts(), files).isEmpty() ? checkpoint : Checkpoint.START);
-        boolean isChanged = !known.entrySet().containsAll(read.entrySet());
-        known.putAll(read);
-        return isChanged;
-    }
-
-    List<Integer> unfinished(List<Integer> wanted) {
-        return wanted.stream().filter(range -> !checkpoint(range).done()).toList();
-    }
-
-    /** Returns the parts of these ranges, as far as they are known. */
-    List<Part> parts(List<Integer> wanted) {
-        return wanted.stream()
-                .flatMap(range -> checkpoint(range).parts().stream())
-                .toList();
+    /** Compares the checksums of the parts that earlier runs have written. A range with a wrong one begins again. */
+    void verify(List<Integer> wanted) throws IOException, InterruptedException {
+        int total = checkpoints.parts(wanted).size();
+        AtomicLong verified = new AtomicLong();
+        Parallel.forEach(wanted, RANGES_AT_ONCE, range -> {
+            for (Part part : checkpoints.of(range).parts()) {
+                try (FileChannel channel = folder.open(part)) {
+                    part.requireIn(channel);
+                } catch (DamagedFile e) {
+                    messages.warn(e.getMessage() + ", so its range is copied again");
+                    checkpoints.setDamaged(range);
+                    return;
+                }
+                messages.progress("verified " + verified.incrementAndGet() + " of " + Counts.of(total, "part")
+                        + " of earlier runs");
+            }
+        });
     }
 
     /** Copies what the checkpoints of these ranges lack. */
     void copy(List<Integer> wanted) throws IOException, InterruptedException {
+        missingWrites.checkNodes();
         long pagesInHalfOfHeap = Runtime.getRuntime().maxMemory() / 2 / source.pageBytesMax();
         int threads = (int) Math.max(1, Math.min(RANGES_AT_ONCE, pagesInHalfOfHeap));
-        Parallel.forEach(unfinished(wanted), threads, range -> {
+        Parallel.forEach(checkpoints.unfinished(wanted), threads, range -> {
             try {
-                copy(range, () -> 1 - unfinished(wanted).size() / (double) wanted.size());
+                copy(range, () -> 1 - checkpoints.unfinished(wanted).size() / (double) wanted.size());
             } catch (ListingFailed e) {
                 throw new IOException(
                         e.reason().contains("unknown query parameter")
@@ -76,7 +82,7 @@ final class RangeCopies {
     }
 
     private void copy(int range, DoubleSupplier fraction) throws IOException, ListingFailed, InterruptedException {
-        Checkpoint checkpoint = checkpoint(range);
+        Checkpoint checkpoint = checkpoints.of(range);
         KeyPages pages = source.pages(range, ranges, checkpoint.after());
         while (!checkpoint.done()) {
             long begunNanos = System.nanoTime();
@@ -90,19 +96,17 @@ final class RangeCopies {
                         && System.nanoTime() - begunNanos < limits.partTime().toNanos());
                 checkpoint = checkpoint.with(part.publish(), pages.cursor());
             }
-            folder.write(checkpoint, range, ranges);
-            known.put(range, checkpoint);
+            missingWrites.checkNodes();
+            checkpoints.write(range, checkpoint);
         }
     }
 
-    private static long copyPage(KeyPages pages, PartWriter part)
-            throws IOException, ListingFailed, InterruptedException {
+    private long copyPage(KeyPages pages, PartWriter part) throws IOException, ListingFailed, InterruptedException {
         KeyPages.Page page = pages.takeBytes();
+        if (page.incomplete().isPresent()) {
+            missingWrites.pageIsIncomplete(page.incomplete().get());
+        }
         part.add(page);
         return page.keys();
-    }
-
-    private Checkpoint checkpoint(int range) {
-        return known.getOrDefault(range, Checkpoint.START);
     }
 }

@@ -5,7 +5,6 @@ import dev.stator.cli.data.ExportFile;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.ProgressLine;
 import dev.stator.cli.data.Shown;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Comparator;
@@ -17,13 +16,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.apache.commons.codec.digest.DigestUtils;
 
 /**
  * Reads a backup, and writes its keys to a store or only checks them:
  *
  * <ol>
  *   <li>It refuses a backup that has no manifest, or a part that is missing or has another length.
+ *   <li>It leaves a {@link RestoreMarker} until it has ended.
  *   <li>It fetches several parts at a time, and compares the checksum of each before it reads a key of it.
  *   <li>The parts take turns at one {@link Import}. So the writes spread over the ring, and the memory is bounded.
  * </ol>
@@ -67,34 +66,43 @@ public final class Restore {
             throws IOException {
         Summary backup = find(destination, choice, messages);
         BackupFolder folder = new BackupFolder(destination, backup.name());
-        if (backup.damage().isPresent()
+        String problem = Shown.all(backup.problem().orElse(""));
+        if (backup.state() == Summary.State.DAMAGED
                 && (!order.skipsDamaged() || backup.contents().isEmpty())) {
             throw damage(
                     folder,
-                    backup.damage().get() + "; nothing was restored",
+                    problem + "; nothing was restored",
                     backup.contents().isPresent());
+        } else if (backup.state() == Summary.State.UNREADABLE) {
+            throw new IOException(problem);
+        } else if (backup.state() == Summary.State.FOREIGN) {
+            throw new IOException(Shown.all(folder.shown()) + " holds no backup: " + problem);
         }
         Manifest manifest = folder.manifest()
                 .orElseThrow(
                         () -> new IOException("the backup " + folder.shown() + " is incomplete: it has no manifest"));
+        backup.warnings().forEach(reason -> messages.warn("the backup may lack writes: " + reason));
         return new Restore(folder, manifest, order, messages);
     }
 
     private static Summary find(Destination destination, Choice choice, Messages messages) throws IOException {
-        Optional<Summary> named = new BackupFolder(destination, choice.name().orElse("")).summary();
+        Catalog catalog = new Catalog(destination, messages);
         if (choice.name().isPresent()) {
-            return named.orElseThrow(() -> new IOException("there is no backup "
-                    + destination.shown(choice.name().get()) + "; 'stator backup --list' shows what is there"));
-        } else if (named.isPresent() && choice.before().isEmpty()) {
-            return named.get();
+            return catalog.find(choice.name().get())
+                    .orElseThrow(() -> new IOException("there is no backup "
+                            + destination.shown(choice.name().get()) + "; 'stator backup --list' shows what is there"));
         }
-        List<Summary> all = named.isPresent() ? List.of(named.get()) : BackupFolder.all(destination);
-        Summary newest = choice.newest(all, destination.shown(""));
-        Summary last = all.get(all.size() - 1);
-        if (last.state() == Summary.State.INCOMPLETE && choice.before().isEmpty()) {
-            messages.warn("the newer backup " + Shown.all(last.name()) + " is incomplete, and is skipped");
+        Optional<Summary> top = catalog.top();
+        if (top.isPresent() && choice.before().isEmpty()) {
+            return top.get();
         }
-        return newest;
+        return choice.newest(
+                top.isPresent() ? List.of(top.get()) : catalog.all(), destination.shown(""), messages::warn);
+    }
+
+    /** Returns the name of the backup's folder; empty if the destination itself is that folder. */
+    public String folderName() {
+        return folder.name();
     }
 
     /** Returns the name of the backup, its store, its time and its size. */
@@ -115,8 +123,14 @@ public final class Restore {
     }
 
     /** Begins to write the keys. It returns when all are under way, or the import has stopped. */
-    public void writeTo(Import store) throws IOException, InterruptedException {
+    public void writeTo(Import store, Target target) throws IOException, InterruptedException {
+        RestoreMarker.begin(folder, RestoreMarker.name(target.clusterId(), order), target.name());
         read(store::isStopped, file -> store.add(file, KEYS_PER_TURN));
+    }
+
+    /** Records that the store has all keys, so that the backup is no longer needed for this restore. */
+    public void end(Target target) {
+        RestoreMarker.end(folder, RestoreMarker.name(target.clusterId(), order));
     }
 
     /** Reads all keys. */
@@ -148,7 +162,7 @@ public final class Restore {
                 return;
             }
             try (FileChannel channel = open(part)) {
-                requireChecksum(channel, part);
+                part.requireIn(channel);
                 read(channel, part, isStopped, keys, total);
             } catch (DamagedFile e) {
                 if (!order.skipsDamaged() || Thread.currentThread().isInterrupted()) {
@@ -162,25 +176,9 @@ public final class Restore {
 
     private FileChannel open(Part part) throws IOException {
         try {
-            return folder.open(part.file()).orElseThrow(() -> new DamagedFile(part.missing()));
+            return folder.open(part);
         } catch (IOException e) {
             throw order.skipsUnreadable() ? new DamagedFile(String.valueOf(e.getMessage()), e) : e;
-        }
-    }
-
-    private static void requireChecksum(FileChannel channel, Part part) throws IOException {
-        Optional<String> wrongLength = part.wrongLength(channel.size());
-        if (wrongLength.isPresent()) {
-            throw new DamagedFile(wrongLength.get());
-        }
-        String actual;
-        try {
-            actual = DigestUtils.sha256Hex(new BufferedInputStream(new ChannelInput(channel), 1 << 16));
-        } catch (IOException e) {
-            throw new DamagedFile(part.file() + " cannot be read: " + e.getMessage(), e);
-        }
-        if (!actual.equals(part.sha256())) {
-            throw new DamagedFile(part.file() + " does not have the checksum that the manifest names");
         }
     }
 

@@ -1,10 +1,12 @@
 package dev.stator.cli.backup;
 
+import dev.stator.cli.data.Shown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Decides what a backup does with earlier ones. All lists have the oldest first. Pure. */
 final class Retention {
@@ -18,21 +20,23 @@ final class Retention {
 
     private Retention() {}
 
-    /** Returns why a run cannot take an existing backup of its name for its own: it would report old data as new. */
-    static Optional<String> reasonAgainstContinuing(Summary earlier, Header fresh, boolean isShare) {
-        if (earlier.header().filter(fresh::hasOwnerOf).isEmpty()) {
+    /**
+     * Returns why a run cannot take an existing backup of its name for its own: it would report old data as new.
+     *
+     * @param resumes whether the user knows that the backup may be old
+     */
+    static Optional<String> reasonAgainstContinuing(Summary earlier, Header fresh, boolean isShare, boolean resumes) {
+        if (earlier.state() == Summary.State.UNREADABLE) {
+            return Optional.of("exists already, and is unreadable");
+        } else if (earlier.header().filter(fresh::hasOwnerOf).isEmpty()) {
             return Optional.of("exists already, and does not belong to this store");
+        } else if (earlier.state() == Summary.State.INCOMPLETE) {
+            return Optional.of("was abandoned at " + Counts.time(earlier.changed()))
+                    .filter(reason -> !resumes && isAbandoned(earlier, fresh.began()));
         }
-        return switch (earlier.state()) {
-            case INCOMPLETE ->
-                Optional.of("was abandoned at " + Counts.time(earlier.changed()))
-                        .filter(reason -> isAbandoned(earlier, fresh.began()));
-            case COMPLETE ->
-                Optional.of("exists already")
-                        .filter(reason ->
-                                !isShare || earlier.ended().plus(LATE_SHARE_MAX).isBefore(fresh.began()));
-            case DAMAGED -> Optional.of("exists already");
-        };
+        boolean isLateShare = isShare && !earlier.ended().plus(LATE_SHARE_MAX).isBefore(fresh.began());
+        return Optional.of("exists already")
+                .filter(reason -> earlier.state() != Summary.State.COMPLETE || !isLateShare);
     }
 
     /** Returns the owner's newest backup if it is incomplete and not abandoned. */
@@ -54,27 +58,71 @@ final class Retention {
     }
 
     /**
-     * Returns the backups to delete after one was completed. All are of its owner and began before it, so two backups
-     * that end at once cannot delete each other. Damaged backups do not count among those that are kept.
+     * What happens to earlier backups.
+     *
+     * @param unwanted their names, the newest first
+     * @param spared a sentence for each one that stays beyond the wanted number
      */
-    static List<String> unwanted(List<Summary> all, Header completed, int keep, Instant now) {
+    record Plan(List<String> unwanted, List<String> spared) {}
+
+    /**
+     * Decides about the backups of its owner that began before one that was completed, so two backups that end at once
+     * cannot delete each other. From the newest to the oldest, a backup stays if:
+     *
+     * <ol>
+     *   <li>it is incomplete and not abandoned, or unreadable;
+     *   <li>fewer than {@code keep} later ones are sound;
+     *   <li>a restore reads it;
+     *   <li>or it is much fuller than all later ones that stay and are at least as sound. These grow by a quarter each,
+     *       so they are few.
+     * </ol>
+     *
+     * Nothing is deleted unless the completed backup is sound.
+     */
+    static Plan plan(List<Summary> all, Header completed, int keep, Instant now) {
         List<Summary> own = ofOwner(all, completed);
+        List<Summary> kept = own.stream()
+                .filter(each -> each.name().equals(completed.name()) && each.isSound())
+                .collect(Collectors.toCollection(ArrayList::new));
         List<String> unwanted = new ArrayList<>();
-        boolean isWhole = own.stream()
-                .anyMatch(each -> each.name().equals(completed.name()) && each.state() == Summary.State.COMPLETE);
-        int kept = 1;
-        for (int i = own.size() - 1; i >= 0 && isWhole; i--) {
+        List<String> spared = new ArrayList<>();
+        for (int i = own.size() - 1; i >= 0 && !kept.isEmpty(); i--) {
             Summary each = own.get(i);
-            if (!each.began().isBefore(completed.began())) {
+            if (!each.began().isBefore(completed.began()) || each.state() == Summary.State.UNREADABLE) {
                 continue;
             }
-            if (each.state() == Summary.State.INCOMPLETE ? isAbandoned(each, now) : kept >= keep) {
+            if (each.state() == Summary.State.INCOMPLETE) {
+                if (isAbandoned(each, now)) {
+                    unwanted.add(each.name());
+                }
+            } else if (kept.stream().filter(Summary::isSound).count() < keep) {
+                kept.add(each);
+            } else if (!each.restores().isEmpty()) {
+                spared.add(spares(each) + "a restore of it began at "
+                        + Counts.time(each.restores().get(0).began()) + ", and has not ended");
+            } else if (each.isMuchFullerThan(keysOfFullest(kept, each))) {
+                spared.add(spares(each) + "it has " + Counts.of(each.keys(), "key") + ", and the newest has "
+                        + Counts.of(kept.get(0).keys(), "key") + "; if keys were deleted by mistake, restore it with"
+                        + " --name, and otherwise delete its folder");
+                kept.add(each);
+            } else {
                 unwanted.add(each.name());
-            } else if (each.state() == Summary.State.COMPLETE) {
-                kept++;
             }
         }
-        return unwanted;
+        return new Plan(unwanted, spared);
+    }
+
+    private static String spares(Summary backup) {
+        return "--keep spares the backup " + Shown.all(backup.name()) + ": ";
+    }
+
+    /** A backup that may lack keys is no substitute for a sound one. */
+    private static long keysOfFullest(List<Summary> kept, Summary earlier) {
+        return kept.stream()
+                .filter(later -> later.isSound() || !earlier.isSound())
+                .mapToLong(Summary::keys)
+                .max()
+                .orElseThrow();
     }
 
     /** A backup whose folder the user has renamed or copied is left alone. */

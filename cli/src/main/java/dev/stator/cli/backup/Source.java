@@ -36,16 +36,6 @@ public record Source(StatorClient client, String name, String clusterId, int ran
                 store.at("/settings/limits/maxValueBytes").asLong());
     }
 
-    /** What a restore needs to know of the store that it writes to. */
-    public record Target(String name, boolean keepsSiblings) {
-        public static Target of(StatorClient client) throws IOException {
-            JsonNode store = description(client);
-            return new Target(
-                    store.path("name").asText(),
-                    !store.at("/settings/conflictResolution").asText().equals("LastWriteWins"));
-        }
-    }
-
     /** Names the unreachable nodes if they are at least W: only then can a write be on them alone. */
     Optional<String> absentWriteQuorum() throws IOException {
         StatorClient.Fetched fetched = fetch(client, "/v1/ring");
@@ -67,7 +57,7 @@ public record Source(StatorClient client, String name, String clusterId, int ran
                         + ring.path("w").asInt());
     }
 
-    private static JsonNode description(StatorClient client) throws IOException {
+    static JsonNode description(StatorClient client) throws IOException {
         Answer answer = answer(client, "/v1/store");
         if (answer.status() != 200) {
             throw new IOException("the store refused the request for its settings: " + Shown.all(answer.reason()));

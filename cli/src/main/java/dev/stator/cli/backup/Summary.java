@@ -2,6 +2,7 @@ package dev.stator.cli.backup;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,33 +11,72 @@ import java.util.Optional;
  * @param name of its folder
  * @param header empty if it cannot be read
  * @param contents empty without a manifest that can be read
- * @param changed when its newest file was written
- * @param damage the first fault that was found
+ * @param changed when its newest file was written; {@link #UNKNOWN_TIME} if the destination does not tell
+ * @param problem the first file that is damaged or cannot be read, and why
+ * @param warnings why the backup may lack acknowledged writes
+ * @param restores those that have begun to read the backup, and have not ended
  */
 public record Summary(
-        String name, Optional<Header> header, Optional<Contents> contents, Instant changed, Optional<String> damage) {
+        String name,
+        State state,
+        Optional<Header> header,
+        Optional<Contents> contents,
+        Instant changed,
+        Optional<String> problem,
+        List<String> warnings,
+        List<RestoreMarker> restores) {
     /** The counts of a manifest. */
     public record Contents(Instant ended, long keys, long bytes, int parts) {}
 
-    /** A complete backup has its manifest, and each part with its length. Only a restore compares checksums. */
     public enum State {
+        /** It has its manifest, and each part with its length. Only a restore compares checksums. */
         COMPLETE,
         INCOMPLETE,
-        DAMAGED
+        DAMAGED,
+        /** The destination does not hand its files out, so it may be in any of the other states. */
+        UNREADABLE,
+        /** The folder belongs to another program, which names a file as a backup does. */
+        FOREIGN
     }
+
+    static final Instant UNKNOWN_TIME = Instant.MIN;
 
     static final Comparator<Summary> OLDEST_FIRST =
             Comparator.comparing(Summary::began).thenComparing(Summary::name);
 
-    public State state() {
-        return damage.isPresent() ? State.DAMAGED : contents.isPresent() ? State.COMPLETE : State.INCOMPLETE;
+    /** Small stores lose a fifth of their keys in ordinary use. */
+    private static final int LOST_KEYS_MIN = 10;
+
+    /** Describes a folder without a manifest that can be read. */
+    static Summary ofProblem(String name, State state, Optional<Header> header, Instant changed, String problem) {
+        return new Summary(name, state, header, Optional.empty(), changed, Optional.of(problem), List.of(), List.of());
     }
 
     Instant began() {
-        return header.map(Header::began).orElse(changed);
+        return header.map(Header::began).or(() -> BackupNames.time(name)).orElse(changed);
     }
 
+    /** Without a manifest the end is unknown, and this is the earliest that it can be. */
     Instant ended() {
-        return contents.map(Contents::ended).orElse(changed);
+        return contents.map(Contents::ended).orElseGet(this::began);
+    }
+
+    Optional<String> store() {
+        return header.map(Header::store).or(() -> BackupNames.store(name));
+    }
+
+    long keys() {
+        return contents.map(Contents::keys).orElse(0L);
+    }
+
+    /** Returns whether nothing is known to be missing in the backup. */
+    boolean isSound() {
+        return state == State.COMPLETE && warnings.isEmpty();
+    }
+
+    /** Returns whether a later backup of so many keys may have been made after a mistaken delete. */
+    boolean isMuchFullerThan(long laterKeys) {
+        long lost = keys() - laterKeys;
+        return 5 * lost > keys() && (lost >= LOST_KEYS_MIN || laterKeys == 0);
     }
 }

@@ -40,7 +40,8 @@ record StoredKey(List<Version> versions, Context context) {
      *
      * <ol>
      *   <li>A store that has all of them keeps what it has, unless it has more and the file replaces them.
-     *   <li>A store that has some of them, and no other, gets the rest: an earlier import may have been interrupted.
+     *   <li>A store in which an import of them was interrupted gets them again. Some of them without the mark of an import
+     *       are what the application has chosen among the siblings.
      *   <li>Otherwise the newer side wins. Times are compared in whole seconds, as Last-Modified has them.
      * </ol>
      *
@@ -48,13 +49,22 @@ record StoredKey(List<Version> versions, Context context) {
      */
     KeyResult.Done importing(List<Version> file, boolean replaces) {
         boolean hasAll = isWithin(file, versions);
-        boolean hasOnlyThese = isWithin(versions, file);
-        boolean hasNoMore = hasOnlyThese && versions.size() <= file.size(); // siblings may be equal
+        boolean hasNoMore = isWithin(versions, file) && versions.size() <= file.size(); // siblings may be equal
         if (hasAll && (hasNoMore || !replaces)) {
             return KeyResult.Done.SAME;
         }
         boolean isNewer = newest(file).getEpochSecond() > newest(versions).getEpochSecond();
-        return hasOnlyThese || replaces || isNewer ? KeyResult.Done.WRITTEN : KeyResult.Done.KEPT;
+        return versions.isEmpty() || replaces || isNewer || isInterruptedImportOf(file)
+                ? KeyResult.Done.WRITTEN
+                : KeyResult.Done.KEPT;
+    }
+
+    private boolean isInterruptedImportOf(List<Version> file) {
+        List<Version> marked = file.stream().map(Version::markedIncomplete).toList();
+        List<Version> unmarked = versions.stream()
+                .filter(version -> marked.stream().noneMatch(version::isSame))
+                .toList();
+        return unmarked.size() < versions.size() && isWithin(unmarked, file);
     }
 
     private static boolean isWithin(List<Version> some, List<Version> all) {

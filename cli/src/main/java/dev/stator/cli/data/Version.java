@@ -18,6 +18,12 @@ record Version(byte[] value, String contentType, Optional<Instant> modified, Opt
     /** The type that a store gives to values without one. */
     static final String BYTES = "application/octet-stream";
 
+    /** Nodes know this parameter too: docs/IMPORT.md. */
+    private static final String INCOMPLETE = ";stator-import=incomplete";
+
+    /** A longer content type may have no room for the parameter. */
+    private static final int MARKED_TYPE_CHARS_MAX = 900;
+
     private static final Duration LIFETIME_MIN = Duration.ofSeconds(1);
 
     /** A put names a lifetime, not its end: that depends on how long the put takes, and on the clock of the node. */
@@ -39,6 +45,12 @@ record Version(byte[] value, String contentType, Optional<Instant> modified, Opt
     /** Returns whether less than the shortest lifetime is left. */
     boolean isExpired(Instant now) {
         return expires.isPresent() && !expires.get().isAfter(now.plus(LIFETIME_MIN));
+    }
+
+    /** Returns the version that stands for this one until all of its siblings are written. */
+    Version markedIncomplete() {
+        String type = contentType.length() > MARKED_TYPE_CHARS_MAX ? BYTES : contentType;
+        return new Version(value, type + INCOMPLETE, modified, expires);
     }
 
     /** Returns whether both are the same to a reader, whenever they were written. */

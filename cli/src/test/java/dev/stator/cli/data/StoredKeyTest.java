@@ -1,6 +1,5 @@
 package dev.stator.cli.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.client.Context;
@@ -12,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredKeyTest {
-    /** Versions are written as value@second. */
+    /** Versions are written as value@second. A capital letter has the mark of an incomplete import. */
     @ParameterizedTest
     @CsvSource({
         "a@5,     '',      WRITTEN, WRITTEN",
@@ -20,7 +19,12 @@ class StoredKeyTest {
         "a@5,     b@9,     KEPT,    WRITTEN",
         "a@5,     b@5,     KEPT,    WRITTEN",
         "a@5,     b@4,     WRITTEN, WRITTEN",
-        "a@5 b@5, a@9,     WRITTEN, WRITTEN",
+        "a@5 b@5, a@9,     KEPT,    WRITTEN",
+        "a@5 b@6, a@5,     WRITTEN, WRITTEN",
+        "a@5 b@5, B@9,     WRITTEN, WRITTEN",
+        "a@5 b@5, B@9 a@9, WRITTEN, WRITTEN",
+        "a@5 b@5, B@9 c@9, KEPT,    WRITTEN",
+        "a@5 b@5, C@9,     KEPT,    WRITTEN",
         "a@5 b@5, b@9 a@9, SAME,    SAME",
         "a@5,     a@9 b@9, SAME,    WRITTEN",
         "a@5,     a@9 a@9, SAME,    WRITTEN",
@@ -39,11 +43,16 @@ class StoredKeyTest {
     private static List<Version> versions(String text) {
         return Stream.of(text.split(" "))
                 .filter(version -> !version.isEmpty())
-                .map(version -> new Version(
-                        version.substring(0, 1).getBytes(UTF_8),
-                        "",
-                        Optional.of(Instant.ofEpochSecond(Long.parseLong(version.substring(2)))),
-                        Optional.empty()))
+                .map(StoredKeyTest::version)
                 .toList();
+    }
+
+    private static Version version(String text) {
+        Version version = new Version(
+                new byte[] {(byte) Character.toLowerCase(text.charAt(0))},
+                "",
+                Optional.of(Instant.ofEpochSecond(Long.parseLong(text.substring(2)))),
+                Optional.empty());
+        return Character.isUpperCase(text.charAt(0)) ? version.markedIncomplete() : version;
     }
 }

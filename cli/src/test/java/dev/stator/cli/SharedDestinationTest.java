@@ -1,0 +1,149 @@
+package dev.stator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.stator.cli.backup.Backup;
+import dev.stator.cli.backup.Choice;
+import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.RecordedMessages;
+import dev.stator.cli.backup.Restore;
+import dev.stator.cli.backup.Share;
+import dev.stator.cli.backup.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups share their destination with other programs, archived folders and locks. */
+class SharedDestinationTest {
+    @TempDir
+    private Path directory;
+
+    @AutoClose
+    private BackupScene scene;
+
+    @BeforeEach
+    void open() throws Exception {
+        scene = new BackupScene(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manifest.json", "backup.json"})
+    void filesOfAnotherProgramAreNamedAndLeftAlone(String file) throws IOException {
+        scene.backup("--name", "one");
+        Files.writeString(scene.place.resolve(file), "[]");
+        Path foreign = Files.createDirectory(scene.place.resolve("site")).resolve(file);
+        Files.writeString(foreign, "{\"name\":\"shop\"}");
+
+        scene.backup("--keep", "1").warns("the folder site holds no backup");
+        scene.backup("--name", "site").isError(1).says("does not belong to this store");
+        Files.setLastModifiedTime(foreign, FileTime.from(Instant.now().plusSeconds(60)));
+
+        assertThat(scene.restore().warns("the folder site").out()).endsWith("20 unchanged\n");
+        assertThat(scene.listed()).singleElement().asString().startsWith("cart-");
+        assertThat(foreign).hasContent("{\"name\":\"shop\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read archived/.*", "list archived"})
+    void oldUnreadableBackupStopsNothing(String refused) throws Exception {
+        scene.backup("--name", "archived");
+        scene.backup("--name", "old");
+
+        List<String> warnings = scene.run(keepingOne(), restricted(refused));
+
+        assertThat(warnings).singleElement().asString().contains("archived is unreadable", "access denied");
+        assertThat(scene.listed()).hasSize(2).contains("archived complete");
+        assertThat(chosen(refused)).startsWith("cart-");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "newest,                 read newest/.*,             true",
+        "newest,                 list newest,                true",
+        "cart-20990101T000000Z,  list cart-2.*,              true",
+        "cart-20010101T000000Z,  list cart-2.*,              false",
+        "other-20990101T000000Z, list other.*,               false",
+        "@eaDir,                 list @eaDir,                false"
+    })
+    void onlyWhatMayBeTheNewestBackupStopsARestore(String folder, String refused, boolean stops) throws Exception {
+        scene.backup("--name", "one");
+        scene.backup("--name", "newest");
+        Files.move(scene.place.resolve("newest"), scene.place.resolve(folder));
+
+        if (stops) {
+            assertThatThrownBy(() -> chosen(refused))
+                    .hasMessageContainingAll(folder + " may hold the newest backup", "access denied", "--name");
+        } else {
+            assertThat(chosen(refused)).isEqualTo("one");
+        }
+    }
+
+    @Test
+    void keepGoesOnAfterABackupThatItMayNotDelete() throws Exception {
+        List.of("first", "locked", "third").forEach(name -> scene.backup("--name", name));
+
+        List<String> warnings = scene.run(keepingOne(), restricted("delete locked/.*"));
+
+        assertThat(warnings).singleElement().asString().startsWith("--keep cannot delete the backup locked");
+        assertThat(scene.listed()).hasSize(2).contains("locked complete");
+    }
+
+    @Test
+    void writeOnceDestinationTakesAnInterruptedBackupOfManyParts() throws Exception {
+        scene.keys.refuseLists(query -> query.contains("after="), "no quorum");
+        assertThatThrownBy(() -> scene.run(keepingOne(), restricted("delete .*")))
+                .hasMessageContaining("no quorum");
+        scene.keys.refuseLists(query -> false, "");
+
+        List<String> warnings = scene.run(keepingOne(), restricted("delete .*"));
+
+        assertThat(warnings).singleElement().asString().startsWith("the checkpoints stay");
+        assertThat(scene.parts(chosen("delete .*"))).hasSizeGreaterThan(8);
+        assertThat(scene.restore("--verify").out()).contains("20 keys read");
+    }
+
+    @Test
+    void backupThatTheLastReleaseHasBegunIsContinued() throws IOException {
+        scene.backup("--name", "one", "--share", "0/2");
+        for (Path file : scene.files("one", ".json")) {
+            String withoutNumber = file.getFileName().toString().replaceFirst("(-of-04)-.*", "$1.json");
+            Files.move(file, file.resolveSibling(withoutNumber));
+        }
+
+        assertThat(scene.backup("--name", "one").out()).contains("an earlier run has copied", "complete: 20 keys");
+
+        assertThat(scene.files("one", ".json")).hasSize(2);
+    }
+
+    private static Backup.Order keepingOne() {
+        return new Backup.Order(Optional.empty(), Optional.empty(), OptionalInt.of(1), Optional.empty(), false);
+    }
+
+    private Destination restricted(String refused) throws IOException {
+        return new RestrictedDestination(Destination.of(scene.place.toString()), Pattern.compile(refused));
+    }
+
+    private String chosen(String refused) throws IOException {
+        Target cart = new Target("cart", "first", true, List.of());
+        return Restore.of(
+                        restricted(refused),
+                        new Choice(Optional.empty(), Optional.empty(), Optional.of(cart)),
+                        new Restore.Order("", Share.ALL, false, false),
+                        new RecordedMessages())
+                .folderName();
+    }
+}
