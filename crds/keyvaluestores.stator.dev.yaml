@@ -95,6 +95,685 @@ spec:
                     maxLength: 253
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: string
+                  template:
+                    description: "template sets the scheduling, the metadata and other settings of the pods. It adds to the settings that they take from the pools."
+                    properties:
+                      affinity:
+                        description: "affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, nodes spread over hosts and zones where possible."
+                        properties:
+                          nodeAffinity:
+                            description: nodeAffinity prefers or requires Kubernetes nodes by their labels.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    preference:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          description: All of these requirements on the node's fields must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - preference
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                properties:
+                                  nodeSelectorTerms:
+                                    description: At least one of these terms must match.
+                                    items:
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          description: All of these requirements on the node's fields must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                      type: object
+                                    type: array
+                                required:
+                                - nodeSelectorTerms
+                                type: object
+                            type: object
+                          podAffinity:
+                            description: podAffinity places the pod near other pods.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    podAffinityTerm:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        labelSelector:
+                                          description: labelSelector selects the pods that count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        matchLabelKeys:
+                                          description: These labels must have the same values as on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        mismatchLabelKeys:
+                                          description: These labels must have other values than on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        namespaceSelector:
+                                          description: namespaceSelector selects the namespaces whose pods count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        namespaces:
+                                          description: Pods of these namespaces count. The default is the pod's own.
+                                          items:
+                                            type: string
+                                          type: array
+                                        topologyKey:
+                                          description: Kubernetes nodes with the same value of this label form one domain.
+                                          type: string
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - podAffinityTerm
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                items:
+                                  properties:
+                                    labelSelector:
+                                      description: labelSelector selects the pods that count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: These labels must have the same values as on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      description: These labels must have other values than on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      description: namespaceSelector selects the namespaces whose pods count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: Pods of these namespaces count. The default is the pod's own.
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      description: Kubernetes nodes with the same value of this label form one domain.
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                            type: object
+                          podAntiAffinity:
+                            description: podAntiAffinity keeps the pod away from other pods.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    podAffinityTerm:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        labelSelector:
+                                          description: labelSelector selects the pods that count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        matchLabelKeys:
+                                          description: These labels must have the same values as on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        mismatchLabelKeys:
+                                          description: These labels must have other values than on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        namespaceSelector:
+                                          description: namespaceSelector selects the namespaces whose pods count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        namespaces:
+                                          description: Pods of these namespaces count. The default is the pod's own.
+                                          items:
+                                            type: string
+                                          type: array
+                                        topologyKey:
+                                          description: Kubernetes nodes with the same value of this label form one domain.
+                                          type: string
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - podAffinityTerm
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                items:
+                                  properties:
+                                    labelSelector:
+                                      description: labelSelector selects the pods that count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: These labels must have the same values as on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      description: These labels must have other values than on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      description: namespaceSelector selects the namespaces whose pods count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: Pods of these namespaces count. The default is the pod's own.
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      description: Kubernetes nodes with the same value of this label form one domain.
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      imagePullSecrets:
+                        description: The images of the pods are pulled with these Secrets.
+                        items:
+                          properties:
+                            name:
+                              description: name is the name of the Secret.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                      metadata:
+                        description: metadata adds labels and annotations to the pods.
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: The pods get these annotations.
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: The pods get these labels. The operator's own labels take precedence.
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: The pods run only on Kubernetes nodes with these labels.
+                        type: object
+                      patch:
+                        description: "patch is a strategic merge patch of the pod template's spec, for all other settings, such as environment variables, volumes and sidecars. The container of a node is named node, and that of a backup or restore stator."
+                        properties:
+                          spec:
+                            description: These fields are merged into the spec of the pods.
+                            properties:
+                              containers:
+                                description: "These containers are added or changed, by name."
+                                items:
+                                  description: "The container of a node is named node, and that of a backup or restore stator."
+                                  properties:
+                                    name:
+                                      description: The container has this name.
+                                      maxLength: 63
+                                      type: string
+                                    command:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      items:
+                                        type: string
+                                      type: array
+                                    args:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      items:
+                                        type: string
+                                      type: array
+                                    image:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      type: string
+                                    resources:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                maxItems: 32
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - spec
+                        type: object
+                      priorityClassName:
+                        description: The pods have this PriorityClass.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      securityContext:
+                        description: securityContext sets the user and groups of the pods' processes and volumes.
+                        properties:
+                          fsGroup:
+                            description: This group ID owns the volumes. The default is chosen as for runAsUser.
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          runAsGroup:
+                            description: The processes run with this group ID. The default is chosen as for runAsUser.
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          runAsUser:
+                            description: "The processes run with this user ID, which cannot be root. The default is 65532, or on OpenShift an ID from the namespace's range."
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                        type: object
+                      serviceAccountName:
+                        description: "The pods run as this ServiceAccount, but get no token for the API server. The default is the namespace's default account."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      tolerations:
+                        description: The pods tolerate these taints.
+                        items:
+                          properties:
+                            effect:
+                              description: "effect is NoSchedule, PreferNoSchedule or NoExecute. An empty effect matches all."
+                              type: string
+                            key:
+                              description: The taint has this key. An empty key with Exists matches every taint.
+                              type: string
+                            operator:
+                              description: "operator is Exists or Equal. Equal, the default, also compares the taint's value."
+                              type: string
+                            tolerationSeconds:
+                              description: The pod tolerates a NoExecute taint for this long. The default is forever.
+                              type: integer
+                            value:
+                              description: The taint has this value.
+                              type: string
+                          type: object
+                        type: array
+                      topologySpreadConstraints:
+                        description: These constraints spread the pods over the topology of the Kubernetes cluster.
+                        items:
+                          properties:
+                            labelSelector:
+                              description: labelSelector selects the pods that count.
+                              properties:
+                                matchExpressions:
+                                  description: All of these label requirements must match.
+                                  items:
+                                    properties:
+                                      key:
+                                        description: key names the label or field.
+                                        type: string
+                                      operator:
+                                        description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                        type: string
+                                      values:
+                                        description: The operator compares with these values. Exists and DoesNotExist take none.
+                                        items:
+                                          type: string
+                                        type: array
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: These labels must have these values.
+                                  type: object
+                              type: object
+                            matchLabelKeys:
+                              description: These labels must have the same values as on the pod itself.
+                              items:
+                                type: string
+                              type: array
+                            maxSkew:
+                              description: The domains may differ by at most this many pods.
+                              maximum: 2147483647
+                              minimum: 1
+                              type: integer
+                            minDomains:
+                              description: The pods count as spread only with at least this many domains.
+                              maximum: 2147483647
+                              minimum: 1
+                              type: integer
+                            nodeAffinityPolicy:
+                              description: "Honor excludes nodes outside the pod's affinity, and Ignore includes them."
+                              type: string
+                            nodeTaintsPolicy:
+                              description: "Honor excludes nodes with untolerated taints, and Ignore includes them."
+                              type: string
+                            topologyKey:
+                              description: Kubernetes nodes with the same value of this label form one domain.
+                              type: string
+                            whenUnsatisfiable:
+                              description: whenUnsatisfiable is DoNotSchedule or ScheduleAnyway.
+                              type: string
+                          required:
+                          - maxSkew
+                          - topologyKey
+                          - whenUnsatisfiable
+                          type: object
+                        type: array
+                    type: object
                   timeZone:
                     default: UTC
                     description: "timeZone is the time zone of the schedule, such as Europe/Berlin."
@@ -441,7 +1120,7 @@ spec:
                       description: "template sets the scheduling, the metadata and other settings of the pool's pods."
                       properties:
                         affinity:
-                          description: "affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, they spread over hosts and zones where possible."
+                          description: "affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, nodes spread over hosts and zones where possible."
                           properties:
                             nodeAffinity:
                               description: nodeAffinity prefers or requires Kubernetes nodes by their labels.
@@ -927,7 +1606,7 @@ spec:
                               type: object
                           type: object
                         imagePullSecrets:
-                          description: The image of the nodes is pulled with these Secrets.
+                          description: The images of the pods are pulled with these Secrets.
                           items:
                             properties:
                               name:
@@ -957,7 +1636,7 @@ spec:
                           description: The pods run only on Kubernetes nodes with these labels.
                           type: object
                         patch:
-                          description: "patch is a strategic merge patch of the pod template's spec, for all other settings, such as environment variables, volumes and sidecars. The node's own container is named node."
+                          description: "patch is a strategic merge patch of the pod template's spec, for all other settings, such as environment variables, volumes and sidecars. The container of a node is named node, and that of a backup or restore stator."
                           properties:
                             spec:
                               description: These fields are merged into the spec of the pods.
@@ -965,7 +1644,7 @@ spec:
                                 containers:
                                   description: "These containers are added or changed, by name."
                                   items:
-                                    description: The node's own container is named node.
+                                    description: "The container of a node is named node, and that of a backup or restore stator."
                                     properties:
                                       name:
                                         description: The container has this name.
@@ -1246,6 +1925,685 @@ spec:
                     description: "The backups are read from this location, s3://bucket or s3://bucket/path."
                     maxLength: 512
                     type: string
+                  template:
+                    description: "template sets the scheduling, the metadata and other settings of the pods. It adds to the settings that they take from the pools."
+                    properties:
+                      affinity:
+                        description: "affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, nodes spread over hosts and zones where possible."
+                        properties:
+                          nodeAffinity:
+                            description: nodeAffinity prefers or requires Kubernetes nodes by their labels.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    preference:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          description: All of these requirements on the node's fields must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - preference
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                properties:
+                                  nodeSelectorTerms:
+                                    description: At least one of these terms must match.
+                                    items:
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchFields:
+                                          description: All of these requirements on the node's fields must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                      type: object
+                                    type: array
+                                required:
+                                - nodeSelectorTerms
+                                type: object
+                            type: object
+                          podAffinity:
+                            description: podAffinity places the pod near other pods.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    podAffinityTerm:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        labelSelector:
+                                          description: labelSelector selects the pods that count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        matchLabelKeys:
+                                          description: These labels must have the same values as on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        mismatchLabelKeys:
+                                          description: These labels must have other values than on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        namespaceSelector:
+                                          description: namespaceSelector selects the namespaces whose pods count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        namespaces:
+                                          description: Pods of these namespaces count. The default is the pod's own.
+                                          items:
+                                            type: string
+                                          type: array
+                                        topologyKey:
+                                          description: Kubernetes nodes with the same value of this label form one domain.
+                                          type: string
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - podAffinityTerm
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                items:
+                                  properties:
+                                    labelSelector:
+                                      description: labelSelector selects the pods that count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: These labels must have the same values as on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      description: These labels must have other values than on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      description: namespaceSelector selects the namespaces whose pods count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: Pods of these namespaces count. The default is the pod's own.
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      description: Kubernetes nodes with the same value of this label form one domain.
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                            type: object
+                          podAntiAffinity:
+                            description: podAntiAffinity keeps the pod away from other pods.
+                            properties:
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler prefers the node with the highest sum of matching weights.
+                                items:
+                                  properties:
+                                    podAffinityTerm:
+                                      description: The weight applies if this term matches.
+                                      properties:
+                                        labelSelector:
+                                          description: labelSelector selects the pods that count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        matchLabelKeys:
+                                          description: These labels must have the same values as on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        mismatchLabelKeys:
+                                          description: These labels must have other values than on the pod itself.
+                                          items:
+                                            type: string
+                                          type: array
+                                        namespaceSelector:
+                                          description: namespaceSelector selects the namespaces whose pods count.
+                                          properties:
+                                            matchExpressions:
+                                              description: All of these label requirements must match.
+                                              items:
+                                                properties:
+                                                  key:
+                                                    description: key names the label or field.
+                                                    type: string
+                                                  operator:
+                                                    description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                    type: string
+                                                  values:
+                                                    description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: These labels must have these values.
+                                              type: object
+                                          type: object
+                                        namespaces:
+                                          description: Pods of these namespaces count. The default is the pod's own.
+                                          items:
+                                            type: string
+                                          type: array
+                                        topologyKey:
+                                          description: Kubernetes nodes with the same value of this label form one domain.
+                                          type: string
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    weight:
+                                      description: "The term counts with this weight, 1 to 100."
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                  required:
+                                  - podAffinityTerm
+                                  - weight
+                                  type: object
+                                type: array
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: The scheduler must satisfy these terms.
+                                items:
+                                  properties:
+                                    labelSelector:
+                                      description: labelSelector selects the pods that count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    matchLabelKeys:
+                                      description: These labels must have the same values as on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    mismatchLabelKeys:
+                                      description: These labels must have other values than on the pod itself.
+                                      items:
+                                        type: string
+                                      type: array
+                                    namespaceSelector:
+                                      description: namespaceSelector selects the namespaces whose pods count.
+                                      properties:
+                                        matchExpressions:
+                                          description: All of these label requirements must match.
+                                          items:
+                                            properties:
+                                              key:
+                                                description: key names the label or field.
+                                                type: string
+                                              operator:
+                                                description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                                type: string
+                                              values:
+                                                description: The operator compares with these values. Exists and DoesNotExist take none.
+                                                items:
+                                                  type: string
+                                                type: array
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: These labels must have these values.
+                                          type: object
+                                      type: object
+                                    namespaces:
+                                      description: Pods of these namespaces count. The default is the pod's own.
+                                      items:
+                                        type: string
+                                      type: array
+                                    topologyKey:
+                                      description: Kubernetes nodes with the same value of this label form one domain.
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                            type: object
+                        type: object
+                      imagePullSecrets:
+                        description: The images of the pods are pulled with these Secrets.
+                        items:
+                          properties:
+                            name:
+                              description: name is the name of the Secret.
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        type: array
+                      metadata:
+                        description: metadata adds labels and annotations to the pods.
+                        properties:
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: The pods get these annotations.
+                            type: object
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: The pods get these labels. The operator's own labels take precedence.
+                            type: object
+                        type: object
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: The pods run only on Kubernetes nodes with these labels.
+                        type: object
+                      patch:
+                        description: "patch is a strategic merge patch of the pod template's spec, for all other settings, such as environment variables, volumes and sidecars. The container of a node is named node, and that of a backup or restore stator."
+                        properties:
+                          spec:
+                            description: These fields are merged into the spec of the pods.
+                            properties:
+                              containers:
+                                description: "These containers are added or changed, by name."
+                                items:
+                                  description: "The container of a node is named node, and that of a backup or restore stator."
+                                  properties:
+                                    name:
+                                      description: The container has this name.
+                                      maxLength: 63
+                                      type: string
+                                    command:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      items:
+                                        type: string
+                                      type: array
+                                    args:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      items:
+                                        type: string
+                                      type: array
+                                    image:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      type: string
+                                    resources:
+                                      description: "This field works as in a pod, but is not allowed for the container node."
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                maxItems: 32
+                                type: array
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        required:
+                        - spec
+                        type: object
+                      priorityClassName:
+                        description: The pods have this PriorityClass.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      securityContext:
+                        description: securityContext sets the user and groups of the pods' processes and volumes.
+                        properties:
+                          fsGroup:
+                            description: This group ID owns the volumes. The default is chosen as for runAsUser.
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          runAsGroup:
+                            description: The processes run with this group ID. The default is chosen as for runAsUser.
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                          runAsUser:
+                            description: "The processes run with this user ID, which cannot be root. The default is 65532, or on OpenShift an ID from the namespace's range."
+                            maximum: 2147483647
+                            minimum: 1
+                            type: integer
+                        type: object
+                      serviceAccountName:
+                        description: "The pods run as this ServiceAccount, but get no token for the API server. The default is the namespace's default account."
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      tolerations:
+                        description: The pods tolerate these taints.
+                        items:
+                          properties:
+                            effect:
+                              description: "effect is NoSchedule, PreferNoSchedule or NoExecute. An empty effect matches all."
+                              type: string
+                            key:
+                              description: The taint has this key. An empty key with Exists matches every taint.
+                              type: string
+                            operator:
+                              description: "operator is Exists or Equal. Equal, the default, also compares the taint's value."
+                              type: string
+                            tolerationSeconds:
+                              description: The pod tolerates a NoExecute taint for this long. The default is forever.
+                              type: integer
+                            value:
+                              description: The taint has this value.
+                              type: string
+                          type: object
+                        type: array
+                      topologySpreadConstraints:
+                        description: These constraints spread the pods over the topology of the Kubernetes cluster.
+                        items:
+                          properties:
+                            labelSelector:
+                              description: labelSelector selects the pods that count.
+                              properties:
+                                matchExpressions:
+                                  description: All of these label requirements must match.
+                                  items:
+                                    properties:
+                                      key:
+                                        description: key names the label or field.
+                                        type: string
+                                      operator:
+                                        description: "operator is In, NotIn, Exists or DoesNotExist, and for nodes also Gt or Lt."
+                                        type: string
+                                      values:
+                                        description: The operator compares with these values. Exists and DoesNotExist take none.
+                                        items:
+                                          type: string
+                                        type: array
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: These labels must have these values.
+                                  type: object
+                              type: object
+                            matchLabelKeys:
+                              description: These labels must have the same values as on the pod itself.
+                              items:
+                                type: string
+                              type: array
+                            maxSkew:
+                              description: The domains may differ by at most this many pods.
+                              maximum: 2147483647
+                              minimum: 1
+                              type: integer
+                            minDomains:
+                              description: The pods count as spread only with at least this many domains.
+                              maximum: 2147483647
+                              minimum: 1
+                              type: integer
+                            nodeAffinityPolicy:
+                              description: "Honor excludes nodes outside the pod's affinity, and Ignore includes them."
+                              type: string
+                            nodeTaintsPolicy:
+                              description: "Honor excludes nodes with untolerated taints, and Ignore includes them."
+                              type: string
+                            topologyKey:
+                              description: Kubernetes nodes with the same value of this label form one domain.
+                              type: string
+                            whenUnsatisfiable:
+                              description: whenUnsatisfiable is DoNotSchedule or ScheduleAnyway.
+                              type: string
+                          required:
+                          - maxSkew
+                          - topologyKey
+                          - whenUnsatisfiable
+                          type: object
+                        type: array
+                    type: object
                 required:
                 - source
                 type: object
@@ -1439,6 +2797,25 @@ spec:
                         type: string
                       time:
                         description: The backup completed at this time.
+                        type: string
+                      warning:
+                        description: "warning has the warnings of the backup, such as that it may lack writes."
+                        type: string
+                    type: object
+                  unfinished:
+                    description: unfinished describes the backup that the next Job continues.
+                    properties:
+                      endedAt:
+                        description: "That Job was ended at this time, or came within ten minutes of its time limit."
+                        type: string
+                      job:
+                        description: job is the name of the last Job that has worked on the backup.
+                        type: string
+                      name:
+                        description: name is the name of the backup.
+                        type: string
+                      startedAt:
+                        description: The backup began at this time.
                         type: string
                     type: object
                 type: object

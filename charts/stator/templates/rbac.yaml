@@ -25,7 +25,7 @@
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, create, update, delete]
-# Backups and restores. The operator ends a Job whose pods do not start.
+# Backups and restores. The operator ends a Job whose pods do not start or do not end.
 - apiGroups: [batch]
   resources: [cronjobs]
   verbs: [get, create, update, delete]

@@ -138,6 +138,12 @@ spec:
       parallelism: 4
       podFailurePolicy:
         rules:
+        - action: "Count"
+          onExitCodes:
+            containerName: "stator"
+            operator: "In"
+            values:
+            - 1
         - action: "Ignore"
           onPodConditions:
           - status: "True"
@@ -152,6 +158,7 @@ spec:
         metadata:
           annotations:
             cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
+            kubectl.kubernetes.io/default-container: "stator"
           labels:
             app.kubernetes.io/component: "backup"
             app.kubernetes.io/instance: "cart"
@@ -189,6 +196,8 @@ spec:
                   fieldPath: "metadata.labels['batch.kubernetes.io/controller-uid']"
             - name: "STORE_URL"
               value: "https://cart.shop.svc:8443"
+            - name: "STATOR_WARNINGS_FILE"
+              value: "/dev/termination-log"
             envFrom:
             - secretRef:
                 name: "s3"
@@ -277,7 +286,7 @@ metadata:
   annotations:
     stator.dev/restores: "uid the newest backup in s3://backups/old that ended before\
       \ 1970-01-01T00:00:00Z"
-    stator.dev/attempt: "ab18e2d03bf36fe8"
+    stator.dev/attempt: "638ef7dce38a8e7b"
   labels:
     app.kubernetes.io/component: "node"
     app.kubernetes.io/instance: "cart"
@@ -300,6 +309,12 @@ spec:
   parallelism: 4
   podFailurePolicy:
     rules:
+    - action: "Count"
+      onExitCodes:
+        containerName: "stator"
+        operator: "In"
+        values:
+        - 1
     - action: "Ignore"
       onPodConditions:
       - status: "True"
@@ -314,6 +329,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
+        kubectl.kubernetes.io/default-container: "stator"
       labels:
         app.kubernetes.io/component: "backup"
         app.kubernetes.io/instance: "cart"
@@ -347,6 +363,8 @@ spec:
               fieldPath: "metadata.labels['batch.kubernetes.io/controller-uid']"
         - name: "STORE_URL"
           value: "https://cart.shop.svc:8443"
+        - name: "STATOR_WARNINGS_FILE"
+          value: "/dev/termination-log"
         image: "stator-cli:1"
         name: "stator"
         resources:

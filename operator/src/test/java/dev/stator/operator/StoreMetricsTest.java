@@ -12,10 +12,10 @@ class StoreMetricsTest {
     @Test
     void backupIsDueBeforeTheFirstSuccessButNotInAStoppedStore() {
         BackupStatus.Success success =
-                new BackupStatus.Success("1970-01-01T00:01:00Z", "1970-01-01T00:00:00Z", "first", "s3://backups");
+                new BackupStatus.Success("1970-01-01T00:01:00Z", "1970-01-01T00:00:00Z", "first", "s3://backups", null);
         Map<ResourceID, BackupStatus> backups = Map.of(
-                new ResourceID("new", "shop"), new BackupStatus(null, null, null, "1970-01-01T01:00:00Z"),
-                new ResourceID("stopped", "shop"), new BackupStatus(success, null, null, null));
+                new ResourceID("new", "shop"), new BackupStatus(null, null, null, "1970-01-01T01:00:00Z", null),
+                new ResourceID("stopped", "shop"), new BackupStatus(success, null, null, null, null));
 
         StoreMetrics metrics = new StoreMetrics(Map::of, () -> backups);
 

@@ -45,7 +45,12 @@ public record Backup(
         @Min(1)
         @Max(100_000)
         @Nullable
-        Integer keep) {
+        Integer keep,
+
+        @JsonPropertyDescription(TEMPLATE) @Nullable PodSettings template) {
+    static final String TEMPLATE =
+            "template sets the scheduling, the metadata and other settings of the pods. It adds to the settings that"
+                    + " they take from the pools.";
     static final String SECRET =
             "secretName names a Secret in this namespace with the environment variables for S3, such as"
                     + " AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL.";

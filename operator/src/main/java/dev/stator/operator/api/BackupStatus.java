@@ -21,9 +21,13 @@ public record BackupStatus(
         String expectedSince,
 
         @JsonPropertyDescription("The next backup is overdue if it has not succeeded by this time.") @Nullable
-        String dueBy) {
+        String dueBy,
+
+        @JsonPropertyDescription("unfinished describes the backup that the next Job continues.") @Nullable
+        Unfinished unfinished) {
 
     /** A complete backup. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Success(
             @JsonPropertyDescription("The backup completed at this time.")
             String time,
@@ -35,5 +39,23 @@ public record BackupStatus(
             String name,
 
             @JsonPropertyDescription("destination is the location of the backup, for spec.restoreFrom.source.")
-            String destination) {}
+            String destination,
+
+            @JsonPropertyDescription("warning has the warnings of the backup, such as that it may lack writes.")
+            @Nullable
+            String warning) {}
+
+    /** A backup whose Job was ended by its time limit or by a dead host. */
+    public record Unfinished(
+            @JsonPropertyDescription("name is the name of the backup.")
+            String name,
+
+            @JsonPropertyDescription("The backup began at this time.")
+            String startedAt,
+
+            @JsonPropertyDescription("job is the name of the last Job that has worked on the backup.")
+            String job,
+
+            @JsonPropertyDescription("That Job was ended at this time, or came within ten minutes of its time limit.")
+            String endedAt) {}
 }

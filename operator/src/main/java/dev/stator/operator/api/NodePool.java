@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,9 @@ public record NodePool(
         Storage storage,
 
         @JsonPropertyDescription("template sets the scheduling, the metadata and other settings of the pool's pods.")
+        @ValidationRule(value = Rules.NODE_KEPT, message = Rules.NODE_KEPT_MESSAGE, fieldPath = ".patch")
         @Nullable
-        NodeTemplate template) {
+        PodSettings template) {
 
     public NodePool {
         nodeOverrides = nodeOverrides == null ? List.of() : List.copyOf(nodeOverrides);

@@ -29,4 +29,6 @@ public record RestoreSource(
         String secretName,
 
         @JsonPropertyDescription(Backup.ACCOUNT) @Size(max = 253) @Pattern(Rules.OBJECT_NAME_PATTERN) @Nullable
-        String serviceAccountName) {}
+        String serviceAccountName,
+
+        @JsonPropertyDescription(Backup.TEMPLATE) @Nullable PodSettings template) {}

@@ -1,19 +1,23 @@
 package dev.stator.operator.desired;
 
 import dev.stator.operator.api.Backup;
+import dev.stator.operator.api.BackupStatus.Unfinished;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.plan.JobRun;
+import dev.stator.operator.plan.UnfinishedBackup;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Builds the CronJob that backs up a store, and recognizes its Jobs. */
 public final class BackupObjects {
-    /** All pods of a Job use this name, and no other Job does, not even one of the same name. */
+    /** All pods of a Job begin a backup of this name, and no other Job does, not even one of the same name. */
     private static final String NAME = "$(JOB_NAME)-$(JOB_UID)";
 
     /** Kubernetes looks back only this far, so it never counts the 100 missed times at which it may give up. */
@@ -24,12 +28,23 @@ public final class BackupObjects {
 
     private BackupObjects() {}
 
-    public static CronJob cronJob(JobTemplate template, Backup backup, boolean isSuspended) {
+    /**
+     * @param unfinished the backup that the next Job continues
+     * @throws PodPatch.RefusedException if the patch of the spec would break the pods
+     */
+    public static CronJob cronJob(
+            JobTemplate template, Backup backup, boolean isSuspended, Optional<Unfinished> unfinished) {
         KeyValueStore store = template.store();
-        List<String> command = new ArrayList<>(List.of("backup", "--to", backup.destination(), "--name", NAME));
+        List<String> command = new ArrayList<>(List.of("backup", "--to", backup.destination(), "--name"));
+        command.addAll(unfinished.map(left -> List.of(left.name(), "--resume")).orElse(List.of(NAME)));
+        Map<String, String> annotations = new TreeMap<>();
+        unfinished.ifPresent(left -> {
+            annotations.put(UnfinishedBackup.NAME, left.name());
+            annotations.put(UnfinishedBackup.STARTED_AT, left.startedAt());
+        });
         command.addAll(List.of("--owner", store.getMetadata().getUid()));
         Optional.ofNullable(backup.keep()).ifPresent(keep -> command.addAll(List.of("--keep", keep.toString())));
-        JobSpec job = template.of(command, backup.secretName(), backup.serviceAccountName());
+        JobSpec job = template.of(command, backup.secretName(), backup.serviceAccountName(), backup.template());
         job.setActiveDeadlineSeconds(RUN_MAX.toSeconds());
         return new CronJobBuilder(named(store))
                 .withNewSpec()
@@ -41,6 +56,7 @@ public final class BackupObjects {
                 .withNewJobTemplate()
                 .withNewMetadata()
                 .withLabels(Names.of(store).jobLabels())
+                .withAnnotations(annotations)
                 .endMetadata()
                 .withSpec(job)
                 .endJobTemplate()
@@ -58,6 +74,9 @@ public final class BackupObjects {
 
     /** Returns whether a Job of the CronJob makes a backup. Users also create such Jobs with other arguments. */
     public static boolean isBackup(JobRun run) {
-        return run.option("--name").equals(Optional.of(NAME));
+        return run.isOfBackups()
+                && run.option("--name")
+                        .filter(name -> name.equals(NAME) || name.equals(run.backupName()))
+                        .isPresent();
     }
 }

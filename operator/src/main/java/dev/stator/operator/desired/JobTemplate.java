@@ -1,9 +1,9 @@
 package dev.stator.operator.desired;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.KeyValueStore;
-import dev.stator.operator.api.NodePool;
-import dev.stator.operator.api.NodeTemplate;
 import dev.stator.operator.api.PodSecurity;
+import dev.stator.operator.api.PodSettings;
 import dev.stator.operator.plan.JobRun;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -12,9 +12,11 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodReadinessGate;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretEnvSource;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -28,6 +30,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,12 +38,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds an Indexed Job whose pods share one run of the command {@code stator} against a store. The pods fit the {@code
- * restricted} Pod Security level, and no selector of the nodes matches them.
+ * restricted} Pod Security level, and no selector of the nodes matches them. Their settings are the operator's,
+ * then the {@link PoolDefaults}, then those of the Job's own template.
  *
  * @param image the image of the command
  * @param nodes the pods of the nodes, which also show the pull secrets that they got from their ServiceAccount
  */
 public record JobTemplate(KeyValueStore store, String image, Platform platform, StoreAddress address, List<Pod> nodes) {
+    static final Quantity TMP = new Quantity("2Gi");
+
+    private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+
+    /** No controller sets this condition, so a Service that selects the labels of nodes sends no client here. */
+    private static final PodReadinessGate NEVER_READY = new PodReadinessGate("stator.dev/serves-clients");
+
     private static final String CA = "/etc/stator/ca";
     private static final String SECRET = "/etc/stator/s3";
 
@@ -53,12 +64,22 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
 
     private static final int WRONG_USAGE = 2;
 
-    /** @param command the arguments of the command, without those that name the share and the store */
-    JobSpec of(List<String> command, @Nullable String secretName, @Nullable String serviceAccountName) {
+    /**
+     * @param command the arguments of the command, without those that name the share and the store
+     * @throws PodPatch.RefusedException if the patch in the settings would break the pods
+     */
+    JobSpec of(
+            List<String> command,
+            @Nullable String secretName,
+            @Nullable String serviceAccountName,
+            @Nullable PodSettings settings) {
         int shares = Math.max(SHARES_MIN, Math.min(SHARES_MAX, store.nodes().size() / NODES_PER_SHARE));
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(List.of("--share", "$(JOB_COMPLETION_INDEX)/" + shares));
         arguments.addAll(List.of("--endpoint", "$(STORE_URL)", "--ca", CA + "/ca.crt"));
+        PodSettings own = Objects.requireNonNullElse(settings, PodSettings.NONE);
+        PodSpec pod = pod(arguments, Optional.ofNullable(secretName), own);
+        pod.setServiceAccountName(serviceAccountName == null ? own.serviceAccountName() : serviceAccountName);
         return new JobSpecBuilder()
                 .withCompletionMode("Indexed")
                 .withCompletions(shares)
@@ -66,19 +87,55 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .withBackoffLimitPerIndex(RETRIES_MAX)
                 .withMaxFailedIndexes(0)
                 .withPodFailurePolicy(failures())
-                .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(Names.of(store).jobLabels())
-                .addToAnnotations(StoreObjects.SAFE_TO_EVICT, "tmp")
-                .endMetadata()
-                .withSpec(pod(arguments, Optional.ofNullable(secretName), serviceAccountName))
-                .endTemplate()
+                .withTemplate(patched(labelled(pod, own), own))
                 .build();
     }
 
-    /** An evicted pod costs no attempt. Arguments that the command refuses get no second one. */
+    private PodTemplateSpec labelled(PodSpec pod, PodSettings own) {
+        Map<String, String> labels = pools().labels();
+        Map<String, String> annotations = pools().annotations();
+        annotations.put(StoreObjects.SAFE_TO_EVICT, "tmp");
+        annotations.put(DEFAULT_CONTAINER, JobRun.CONTAINER);
+        Optional.ofNullable(own.metadata()).ifPresent(metadata -> {
+            labels.putAll(metadata.labels());
+            annotations.putAll(metadata.annotations());
+        });
+        pod.setReadinessGates(labels.isEmpty() ? List.of() : List.of(NEVER_READY));
+        labels.putAll(Names.of(store).jobLabels());
+        return new PodTemplateSpecBuilder()
+                .withNewMetadata()
+                .withLabels(labels)
+                .withAnnotations(annotations)
+                .endMetadata()
+                .withSpec(pod)
+                .build();
+    }
+
+    private PodTemplateSpec patched(PodTemplateSpec pods, PodSettings own) {
+        ObjectNode spec = pools().patchOfSpec();
+        if (own.securityContext() != null) {
+            spec.remove("securityContext");
+        }
+        PodTemplateSpec usual = PodPatch.appliedToJob(pods, spec.objectNode().set("spec", spec));
+        return Optional.ofNullable(own.patch())
+                .map(patch -> PodPatch.appliedToJob(usual, patch))
+                .orElse(usual);
+    }
+
+    /**
+     * An evicted pod costs no attempt, unless its command had failed before, as when the operator evicts it for its
+     * sidecar. Arguments that the command refuses get no second attempt.
+     */
     private static PodFailurePolicy failures() {
         return new PodFailurePolicyBuilder()
+                .addNewRule()
+                .withAction("Count")
+                .withNewOnExitCodes()
+                .withContainerName(JobRun.CONTAINER)
+                .withOperator("In")
+                .withValues(JobRun.FAILURE)
+                .endOnExitCodes()
+                .endRule()
                 .addNewRule()
                 .withAction("Ignore")
                 .addNewOnPodCondition("True", "DisruptionTarget")
@@ -94,28 +151,38 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .build();
     }
 
-    private PodSpec pod(List<String> arguments, Optional<String> secret, @Nullable String serviceAccountName) {
+    private PodSpec pod(List<String> arguments, Optional<String> secret, PodSettings own) {
+        boolean isPlaced = !own.nodeSelector().isEmpty() || own.affinity() != null;
+        PodSecurity accounts =
+                Optional.ofNullable(own.securityContext()).or(pools()::accounts).orElse(PodSecurity.DEFAULT);
+        Stream<LocalObjectReference> pullSecrets =
+                nodes.stream().flatMap(node -> node.getSpec().getImagePullSecrets().stream());
         return new PodSpecBuilder()
                 .withRestartPolicy("Never")
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
-                .withServiceAccountName(serviceAccountName)
-                .withSecurityContext(security())
+                .withSecurityContext(NodePodTemplate.restricted(accounts, platform.assignsUsers())
+                        .build())
                 .withHostAliases(address.aliases())
-                .withImagePullSecrets(nodes.stream()
-                        .flatMap(node -> node.getSpec().getImagePullSecrets().stream())
+                .withImagePullSecrets(Stream.concat(pullSecrets, own.imagePullSecrets().stream())
                         .filter(reference -> reference.getName() != null)
                         .distinct()
                         .sorted(Comparator.comparing(LocalObjectReference::getName))
                         .toList())
-                .withTolerations(pools().flatMap(pool -> pool.tolerations().stream())
+                .withPriorityClassName(Optional.ofNullable(own.priorityClassName())
+                        .or(pools()::priorityClassName)
+                        .orElse(null))
+                .withNodeSelector(isPlaced ? own.nodeSelector() : pools().nodeSelector())
+                .withAffinity(isPlaced ? own.affinity() : pools().nodeAffinity().orElse(null))
+                .withTopologySpreadConstraints(own.topologySpreadConstraints())
+                .withTolerations(Stream.concat(pools().tolerations(), own.tolerations().stream())
                         .distinct()
                         .toList())
                 .withContainers(container(arguments, secret))
                 .addNewVolume()
                 .withName("tmp")
                 .withNewEmptyDir()
-                .withSizeLimit(new Quantity("2Gi"))
+                .withSizeLimit(TMP)
                 .endEmptyDir()
                 .endVolume()
                 .addToVolumes(new VolumeBuilder()
@@ -137,17 +204,8 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .build();
     }
 
-    /** The pods run as the first pool that names accounts, since a policy of the cluster may ask for these. */
-    private PodSecurityContext security() {
-        PodSecurity accounts = pools().map(NodeTemplate::securityContext)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(PodSecurity.DEFAULT);
-        return NodePodTemplate.restricted(accounts, platform.assignsUsers()).build();
-    }
-
-    private Stream<NodeTemplate> pools() {
-        return store.getSpec().nodePools().stream().map(NodePool::template).filter(Objects::nonNull);
+    private PoolDefaults pools() {
+        return new PoolDefaults(store.getSpec().nodePools());
     }
 
     private Container container(List<String> arguments, Optional<String> secret) {
@@ -161,12 +219,9 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .withEnv(
                         field("JOB_NAME", "metadata.labels['batch.kubernetes.io/job-name']"),
                         field("JOB_UID", "metadata.labels['batch.kubernetes.io/controller-uid']"),
-                        new EnvVar("STORE_URL", address.url(), null))
-                .withNewResources()
-                .addToRequests("cpu", new Quantity("100m"))
-                .addToRequests("memory", new Quantity("512Mi"))
-                .addToLimits("memory", new Quantity("512Mi"))
-                .endResources()
+                        new EnvVar("STORE_URL", address.url(), null),
+                        new EnvVar("STATOR_WARNINGS_FILE", "/dev/termination-log", null))
+                .withResources(pools().resources())
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)

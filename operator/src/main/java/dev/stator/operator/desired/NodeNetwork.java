@@ -2,6 +2,7 @@ package dev.stator.operator.desired;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NetworkAccess;
+import dev.stator.operator.api.NodePool;
 import dev.stator.operator.link.LinkState;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -124,7 +125,8 @@ public final class NodeNetwork {
     /** A container that the user adds to the pods may connect to anything, since only the user knows what it needs. */
     private static boolean hasOtherContainers(KeyValueStore store) {
         return store.getSpec().nodePools().stream()
-                .anyMatch(pool -> pool.template() != null && pool.template().patch() != null);
+                .map(NodePool::template)
+                .anyMatch(settings -> settings != null && settings.patch() != null);
     }
 
     private static List<NetworkPolicyEgressRule> egress(NetworkPolicyPeer nodes) {

@@ -3,8 +3,8 @@ package dev.stator.operator.desired;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
-import dev.stator.operator.api.NodeTemplate;
 import dev.stator.operator.api.PodSecurity;
+import dev.stator.operator.api.PodSettings;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -70,20 +70,20 @@ final class NodePodTemplate {
     PodTemplateSpec build(String clusterId, String image) {
         PodTemplateSpec own = unpatched(clusterId, image);
         return Optional.ofNullable(pool.template())
-                .map(NodeTemplate::patch)
+                .map(PodSettings::patch)
                 .map(patch -> PodPatch.applied(own, patch))
                 .orElse(own);
     }
 
     private PodTemplateSpec unpatched(String clusterId, String image) {
-        Optional<NodeTemplate> extras = Optional.ofNullable(pool.template());
-        Optional<NodeTemplate.Metadata> metadata = extras.map(NodeTemplate::metadata);
+        Optional<PodSettings> extras = Optional.ofNullable(pool.template());
+        Optional<PodSettings.Metadata> metadata = extras.map(PodSettings::metadata);
         Map<String, String> labels =
-                new TreeMap<>(metadata.map(NodeTemplate.Metadata::labels).orElse(Map.of()));
+                new TreeMap<>(metadata.map(PodSettings.Metadata::labels).orElse(Map.of()));
         labels.putAll(names.poolLabels(pool.name()));
         labels.put(Names.CLUSTER_ID, clusterId);
         Map<String, String> annotations =
-                new TreeMap<>(metadata.map(NodeTemplate.Metadata::annotations).orElse(Map.of()));
+                new TreeMap<>(metadata.map(PodSettings.Metadata::annotations).orElse(Map.of()));
         annotations.putAll(Restarts.of(store, live));
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
@@ -94,17 +94,17 @@ final class NodePodTemplate {
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-                .withSecurityContext(security(extras.map(NodeTemplate::securityContext)))
+                .withSecurityContext(security(extras.map(PodSettings::securityContext)))
                 .withPriorityClassName(
-                        extras.map(NodeTemplate::priorityClassName).orElse(null))
+                        extras.map(PodSettings::priorityClassName).orElse(null))
                 .withServiceAccountName(
-                        extras.map(NodeTemplate::serviceAccountName).orElse(null))
-                .withImagePullSecrets(extras.map(NodeTemplate::imagePullSecrets).orElse(List.of()))
-                .withNodeSelector(extras.map(NodeTemplate::nodeSelector).orElse(Map.of()))
-                .withTolerations(extras.map(NodeTemplate::tolerations).orElse(List.of()))
-                .withAffinity(affinity(extras.map(NodeTemplate::affinity)))
+                        extras.map(PodSettings::serviceAccountName).orElse(null))
+                .withImagePullSecrets(extras.map(PodSettings::imagePullSecrets).orElse(List.of()))
+                .withNodeSelector(extras.map(PodSettings::nodeSelector).orElse(Map.of()))
+                .withTolerations(extras.map(PodSettings::tolerations).orElse(List.of()))
+                .withAffinity(affinity(extras.map(PodSettings::affinity)))
                 .withTopologySpreadConstraints(
-                        extras.map(NodeTemplate::topologySpreadConstraints).orElse(List.of()))
+                        extras.map(PodSettings::topologySpreadConstraints).orElse(List.of()))
                 .withContainers(container(clusterId, image))
                 .addNewVolume()
                 .withName("tmp")

@@ -8,13 +8,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.stator.operator.plan.JobRun;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Applies the user's patch to the pods of a pool, and refuses changes that would break a node. */
-final class PodPatch {
+/** Applies the user's patch to the pods of a pool or a Job, and refuses changes that would break them. */
+public final class PodPatch {
     private static final String NODE = "node";
 
     /** Fields that the node's container must keep, and the alternative to changing each. */
@@ -25,6 +26,9 @@ final class PodPatch {
             "workingDir", "the node depends on its working directory",
             "ports", "probes and Services use them",
             "resources", "set the pool's resources instead");
+
+    private static final Map<String, String> FIXED_IN_JOBS =
+            Map.of("command", "the operator sets the command", "args", "the operator sets the arguments");
 
     private static final ObjectMapper STRICT = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -39,7 +43,7 @@ final class PodPatch {
     private PodPatch() {}
 
     /** Names the problem of a patch and its solution. */
-    static final class RefusedException extends RuntimeException {
+    public static final class RefusedException extends RuntimeException {
         RefusedException(String message) {
             super(message);
         }
@@ -49,9 +53,35 @@ final class PodPatch {
     static PodTemplateSpec applied(PodTemplateSpec own, JsonNode patch) {
         JsonNode before = STRICT.valueToTree(own);
         JsonNode after = StrategicMerge.merged(before, patch);
-        PodTemplateSpec patched;
+        PodTemplateSpec patched = read(after);
+        requireContainer(NODE, "it runs the Stator node", FIXED, before, after);
+        requireNothingReserved(container(before, NODE), container(after, NODE));
+        if (!item(after.at("/spec/volumes"), "name", Names.VOLUME).isMissingNode()) {
+            throw new RefusedException(
+                    "the volume " + Names.VOLUME + " is reserved for the node's data: choose another name");
+        }
+        return patched;
+    }
+
+    /** @throws RefusedException if the command could not run in such a pod */
+    static PodTemplateSpec appliedToJob(PodTemplateSpec own, JsonNode patch) {
+        JsonNode before = STRICT.valueToTree(own);
+        JsonNode after = StrategicMerge.merged(before, patch);
+        PodTemplateSpec patched = read(after);
+        requireContainer(JobRun.CONTAINER, "it runs the command", FIXED_IN_JOBS, before, after);
+        for (JsonNode container : after.at("/spec/containers")) {
+            if (!container.hasNonNull("image")) {
+                throw new RefusedException(
+                        "the container " + container.path("name").asText()
+                                + " has no image; the container of the command is named " + JobRun.CONTAINER);
+            }
+        }
+        return patched;
+    }
+
+    private static PodTemplateSpec read(JsonNode template) {
         try {
-            patched = STRICT.treeToValue(after, PodTemplateSpec.class);
+            return STRICT.treeToValue(template, PodTemplateSpec.class);
         } catch (JsonMappingException e) {
             String where = e.getPath().stream()
                     .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
@@ -61,27 +91,31 @@ final class PodPatch {
         } catch (JsonProcessingException e) {
             throw new RefusedException(e.getOriginalMessage());
         }
-        requireNode(
-                item(before.at("/spec/containers"), "name", NODE), item(after.at("/spec/containers"), "name", NODE));
-        requireKept("volumes", "name", before.get("spec"), after.get("spec"));
-        if (!item(after.at("/spec/volumes"), "name", Names.VOLUME).isMissingNode()) {
-            throw new RefusedException(
-                    "the volume " + Names.VOLUME + " is reserved for the node's data: choose another name");
-        }
-        return patched;
     }
 
-    private static void requireNode(JsonNode before, JsonNode after) {
+    /** Refuses a patch that changes the operator's container, or the volumes that it mounts. */
+    private static void requireContainer(
+            String name, String purpose, Map<String, String> fixed, JsonNode own, JsonNode patched) {
+        JsonNode before = container(own, name);
+        JsonNode after = container(patched, name);
         if (after.isMissingNode()) {
-            throw new RefusedException("the container " + NODE + " cannot be removed: it runs the Stator node");
+            throw new RefusedException("the container " + name + " cannot be removed: " + purpose);
         }
-        FIXED.forEach((field, instead) -> {
+        fixed.forEach((field, instead) -> {
             if (!before.path(field).equals(after.path(field))) {
-                throw new RefusedException(field + " of the container " + NODE + " cannot be changed: " + instead);
+                throw new RefusedException(field + " of the container " + name + " cannot be changed: " + instead);
             }
         });
         requireKept("env", "name", before, after);
         requireKept("volumeMounts", "mountPath", before, after);
+        requireKept("volumes", "name", own.path("spec"), patched.path("spec"));
+    }
+
+    private static JsonNode container(JsonNode template, String name) {
+        return item(template.at("/spec/containers"), "name", name);
+    }
+
+    private static void requireNothingReserved(JsonNode before, JsonNode after) {
         for (JsonNode variable : after.path("env")) {
             String name = variable.path("name").asText();
             if (NodeEnvironment.isOwn(name)

@@ -30,13 +30,16 @@ public final class RestoreObjects {
 
     private RestoreObjects() {}
 
-    /** @param secret the Secret that the spec names, if it exists */
+    /**
+     * @param secret the Secret that the spec names, if it exists
+     * @throws PodPatch.RefusedException if the patch of the spec would break the pods
+     */
     public static Job job(JobTemplate template, RestoreSource spec, RestoreRecord record, Optional<Secret> secret) {
         List<String> command = new ArrayList<>(List.of("restore", "--from", record.source()));
         command.addAll(record.backup()
                 .map(name -> List.of("--name", name))
                 .orElse(List.of("--before", record.before().toString())));
-        JobSpec job = template.of(command, spec.secretName(), spec.serviceAccountName());
+        JobSpec job = template.of(command, spec.secretName(), spec.serviceAccountName(), spec.template());
         String version =
                 secret.map(found -> found.getMetadata().getResourceVersion()).orElse("");
         return new JobBuilder(namedJob(template.store()))

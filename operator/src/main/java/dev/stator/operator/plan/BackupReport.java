@@ -47,7 +47,8 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
                         success.orElse(null),
                         failure.orElse(null),
                         since.orElse(null),
-                        due.map(Instant::toString).orElse(null)))
+                        due.map(Instant::toString).orElse(null),
+                        UnfinishedBackup.of(before, runs, now).orElse(null)))
                 .with(finding(success, failure, due.filter(now::isAfter)).as(CONDITION, store, now));
     }
 
@@ -63,7 +64,10 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
         of(after)
                 .map(BackupStatus::lastSuccess)
                 .filter(success -> !of(before).map(BackupStatus::lastSuccess).equals(Optional.of(success)))
-                .ifPresent(success -> events.add(StoreEvents.Event.normal("BackupSucceeded", sentence(success))));
+                .ifPresent(success -> events.add(
+                        success.warning() == null
+                                ? StoreEvents.Event.normal("BackupSucceeded", sentence(success))
+                                : StoreEvents.Event.warning("BackupWarning", sentence(success))));
         Optional<String> reason = Optional.ofNullable(before)
                 .flatMap(old -> Conditions.find(old.conditions(), CONDITION))
                 .map(old -> old.getReason());
@@ -75,7 +79,18 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
         return events;
     }
 
-    private static Optional<BackupStatus> of(@Nullable KeyValueStoreStatus status) {
+    /** Returns whether a status has the result of a finished Job, or a later one of its kind. */
+    public static boolean isRecorded(JobRun run, Optional<BackupStatus> status) {
+        Optional<String> known = run.completedAt().isPresent()
+                ? status.map(BackupStatus::lastSuccess).map(Success::time)
+                : status.map(BackupStatus::lastFailure).map(JobFailure::time);
+        return run.completedAt()
+                .or(run::failedAt)
+                .flatMap(end -> known.filter(time -> !isLater(end.toString(), time)))
+                .isPresent();
+    }
+
+    public static Optional<BackupStatus> of(@Nullable KeyValueStoreStatus status) {
         return Optional.ofNullable(status).map(KeyValueStoreStatus::backup);
     }
 
@@ -89,13 +104,14 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
         return Instant.parse(time).isAfter(Instant.parse(other));
     }
 
-    private static Stream<Success> success(JobRun run) {
+    static Stream<Success> success(JobRun run) {
         return run.completedAt().stream()
                 .map(end -> new Success(
                         end.toString(),
-                        run.startedAt().toString(),
-                        run.name() + "-" + run.job().getMetadata().getUid(),
-                        run.option("--to").orElse("")));
+                        run.backupStartedAt().toString(),
+                        run.backupName(),
+                        run.option("--to").orElse(""),
+                        run.warning().orElse(null)));
     }
 
     /** With a schedule that cannot be used, a backup is overdue at once. */
@@ -130,7 +146,8 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
     }
 
     private static String sentence(Success success) {
-        return "backup " + success.name() + " in " + success.destination() + " is complete";
+        return "backup " + success.name() + " in " + success.destination() + " is complete"
+                + (success.warning() == null ? "" : ", with a warning: " + success.warning());
     }
 
     private static String sentence(JobFailure failure) {

@@ -40,7 +40,12 @@ public record RestoreRecord(
         Optional<JobRun> own = job.filter(run -> run.annotation(TASK).orElse("").startsWith(clusterId + " "));
         Optional<Instant> end = own.flatMap(JobRun::completedAt);
         if (found.isEmpty() || !found.get().clusterId.equals(clusterId)) {
-            return isNew || own.isPresent() ? Optional.of(fresh.completed(end)) : Optional.empty();
+            RestoreRecord lost = own.flatMap(run -> run.option("--before"))
+                    .flatMap(JobRun::parsed)
+                    .map(time -> new RestoreRecord(clusterId, fresh.source, fresh.backup, time, Optional.empty()))
+                    .filter(record -> record.isTaskOf(own.orElseThrow()))
+                    .orElse(fresh);
+            return isNew || own.isPresent() ? Optional.of(lost.completed(end)) : Optional.empty();
         }
         RestoreRecord known = found.get();
         if (known.completedAt.isPresent()) {

@@ -77,7 +77,9 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
     }
 
     private static Hold failed(String what, JobFailure cause) {
-        return Hold.stuck(FAILED, "the restore of " + what + " has failed, and is tried again: " + cause.message());
+        String field = cause.message().contains("--name") ? " (spec.restoreFrom.backup sets --name)" : "";
+        return Hold.stuck(
+                FAILED, "the restore of " + what + " has failed, and is tried again: " + cause.message() + field);
     }
 
     private static Optional<RestoreStatus> of(@Nullable KeyValueStoreStatus status) {

@@ -1,6 +1,7 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.api.Backup;
+import dev.stator.operator.api.BackupStatus.Unfinished;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.JobApi;
@@ -8,14 +9,19 @@ import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.BackupObjects;
 import dev.stator.operator.desired.JobTemplate;
 import dev.stator.operator.desired.Names;
+import dev.stator.operator.desired.PodPatch;
 import dev.stator.operator.plan.BackupReport;
 import dev.stator.operator.plan.BackupSchedule;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.JobRun;
+import dev.stator.operator.plan.JobStep;
+import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.UnfinishedBackup;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Keeps the CronJob of {@code spec.backup}, and reads its Jobs. What goes wrong here shows in BackedUp, and holds up
@@ -33,7 +39,8 @@ final class StoreBackups {
     /** Why the CronJob is not written. One that exists goes on with what it has. */
     private Optional<Hold> obstacle = Optional.empty();
 
-    private Optional<Hold> missingSecret = Optional.empty();
+    /** Why the Jobs or pods of the CronJob will not start. */
+    private Optional<Hold> trouble = Optional.empty();
 
     StoreBackups(KeyValueStore store, StoreApi api, JobApi jobs, Instant now) {
         this.store = store;
@@ -55,10 +62,12 @@ final class StoreBackups {
                             "CronJob " + Names.of(store).backup() + " belongs to another owner, so spec.backup has no"
                                     + " effect: delete that CronJob, or give it another name"))
                     .or(() -> BackupSchedule.problem(backup, now));
-            missingSecret = Optional.ofNullable(backup.secretName())
+            trouble = Optional.ofNullable(backup.secretName())
                     .filter(name -> api.secret(name).isEmpty())
                     .map(name -> Hold.stuck(
-                            "SecretMissing", "there is no Secret " + name + ", which spec.backup.secretName names"));
+                            "SecretMissing", "there is no Secret " + name + ", which spec.backup.secretName names"))
+                    .or(() -> live.flatMap(jobs::refusal)
+                            .map(why -> Hold.stuck("RefusedByKubernetes", "Kubernetes cannot create a Job: " + why)));
         }));
     }
 
@@ -66,31 +75,52 @@ final class StoreBackups {
      * @param isRestoring whether the store lacks data of its restore. It has no CronJob then, since a backup of it
      *     would become the newest one
      */
-    void write(JobTemplate template, boolean isRestoring, boolean isSuspended) {
-        attempt(() -> {
-            if (spec.isEmpty() || isRestoring) {
-                api.findIfAllowed(BackupObjects.named(store))
-                        .filter(api::isOurs)
-                        .ifPresent(api::delete);
-                return;
-            }
-            runs.forEach(run -> run.stall(now).ifPresent(cause -> jobs.end(run.job(), cause)));
-            // A resource that was deleted without its objects must not become their owner again.
-            if (obstacle.isEmpty() && (live.filter(api::controls).isPresent() || api.isStillThere())) {
-                api.apply(BackupObjects.cronJob(template, spec.get(), isSuspended), live);
-            }
-        });
+    void write(JobTemplate template, boolean isRestoring, boolean isSuspended, Consumer<StoreEvents.Event> events) {
+        if (spec.isEmpty() || isRestoring) {
+            attempt(() -> api.findIfAllowed(BackupObjects.named(store))
+                    .filter(api::isOurs)
+                    .ifPresent(api::delete));
+            return;
+        }
+        // The CronJob comes first, since Kubernetes may start its next Job as soon as one is out of the way.
+        attempt(() -> writeCronJob(template, spec.get(), isSuspended));
+        attempt(() -> runs.forEach(run -> finish(run, events)));
+    }
+
+    private void writeCronJob(JobTemplate template, Backup backup, boolean isSuspended) {
+        // A resource that was deleted without its objects must not become their owner again.
+        if (obstacle.isPresent() || live.filter(api::controls).isEmpty() && !api.isStillThere()) {
+            return;
+        }
+        try {
+            Optional<Unfinished> unfinished = UnfinishedBackup.of(BackupReport.of(store.getStatus()), runs, now);
+            api.apply(BackupObjects.cronJob(template, backup, isSuspended, unfinished), live);
+        } catch (PodPatch.RefusedException e) {
+            obstacle =
+                    Optional.of(Hold.stuck("PatchRefused", "spec.backup.template.patch is refused: " + e.getMessage()));
+        }
+    }
+
+    /** Gets a Job out of the way of later ones if Kubernetes does not. */
+    private void finish(JobRun run, Consumer<StoreEvents.Event> events) {
+        if (run.isStuck(now) && BackupReport.isRecorded(run, BackupReport.of(store.getStatus()))) {
+            api.delete(run.job());
+        } else {
+            JobStep.decide(run, now)
+                    .or(() -> run.stall(now).map(JobStep.End::new))
+                    .ifPresent(step -> jobs.take(step, run, events));
+        }
     }
 
     /** @param rest why no backup is expected now */
     KeyValueStoreStatus addTo(KeyValueStoreStatus status, Optional<Hold> rest) {
-        return spec.map(backup -> new BackupReport(backup, runs, rest, obstacle.or(() -> missingSecret))
-                        .addTo(status, store, now))
+        return spec.map(backup ->
+                        new BackupReport(backup, runs, rest, obstacle.or(() -> trouble)).addTo(status, store, now))
                 .orElse(status);
     }
 
     boolean isRunning() {
-        return runs.stream().anyMatch(run -> !run.isFinished());
+        return runs.stream().anyMatch(JobRun::isActive);
     }
 
     private void attempt(Runnable requests) {

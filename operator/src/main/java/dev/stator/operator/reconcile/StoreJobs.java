@@ -63,7 +63,7 @@ final class StoreJobs {
         boolean areNodesServing =
                 !isNew && !store.getSpec().stopped() && running.seen().areMembersReady();
         restore.orElseThrow().write(template, areNodesServing, events);
-        backups.write(template, isRestoring(), rest().isPresent());
+        backups.write(template, isRestoring(), rest().isPresent(), events);
     }
 
     KeyValueStoreStatus addTo(KeyValueStoreStatus status) {

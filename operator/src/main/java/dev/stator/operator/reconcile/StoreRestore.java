@@ -7,9 +7,11 @@ import dev.stator.operator.dependent.JobApi;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.JobTemplate;
 import dev.stator.operator.desired.Names;
+import dev.stator.operator.desired.PodPatch;
 import dev.stator.operator.desired.RestoreObjects;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.JobRun;
+import dev.stator.operator.plan.JobStep;
 import dev.stator.operator.plan.Observed;
 import dev.stator.operator.plan.RestoreRecord;
 import dev.stator.operator.plan.RestoreReport;
@@ -30,6 +32,7 @@ import java.util.function.Consumer;
 final class StoreRestore {
     private final KeyValueStore store;
     private final StoreApi api;
+    private final JobApi jobs;
     private final Observed seen;
     private final Instant now;
     private final Optional<RestoreSource> spec;
@@ -42,13 +45,14 @@ final class StoreRestore {
     StoreRestore(KeyValueStore store, StoreApi api, JobApi jobs, Observed seen, Instant now) {
         this.store = store;
         this.api = api;
+        this.jobs = jobs;
         this.seen = seen;
         this.now = now;
         this.spec = Optional.ofNullable(store.getSpec().restoreFrom());
         this.object = api.find(RestoreObjects.namedRecord(store));
         this.recorded = object.flatMap(RestoreObjects::read);
         if (spec.isPresent()) {
-            attempt(() -> readJob(jobs));
+            attempt(this::readJob);
         }
         boolean isNew = seen.knownRing().isEmpty()
                 && seen.pools().isEmpty()
@@ -56,7 +60,7 @@ final class StoreRestore {
         this.wanted = spec.flatMap(source -> RestoreRecord.wanted(source, seen.clusterId(), isNew, recorded, job, now));
     }
 
-    private void readJob(JobApi jobs) {
+    private void readJob() {
         Optional<Job> found = api.find(RestoreObjects.namedJob(store));
         job = found.filter(api::isOurs).map(jobs::run);
         if (found.isPresent() && job.isEmpty()) {
@@ -76,7 +80,10 @@ final class StoreRestore {
         if (spec.isEmpty()) {
             attempt(() -> remove(events));
         } else if (isUnfinished() && wanted.equals(recorded) && trouble.isEmpty()) {
-            attempt(() -> step(template, spec.get(), recorded.orElseThrow(), areNodesServing));
+            Optional<JobStep> ending = job.flatMap(run -> JobStep.decide(run, now));
+            attempt(() -> ending.ifPresentOrElse(
+                    step -> jobs.take(step, job.orElseThrow(), events),
+                    () -> step(template, spec.get(), recorded.orElseThrow(), areNodesServing)));
         }
     }
 
@@ -122,7 +129,12 @@ final class StoreRestore {
     }
 
     private void attempt(Runnable requests) {
-        WriteRefusal.of(requests)
-                .ifPresent(message -> trouble = Optional.of(Hold.stuck("RefusedByKubernetes", message)));
+        try {
+            WriteRefusal.of(requests)
+                    .ifPresent(message -> trouble = Optional.of(Hold.stuck("RefusedByKubernetes", message)));
+        } catch (PodPatch.RefusedException e) {
+            trouble = Optional.of(
+                    Hold.stuck("PatchRefused", "spec.restoreFrom.template.patch is refused: " + e.getMessage()));
+        }
     }
 }

@@ -107,7 +107,7 @@ class CrdTest {
             }
         });
 
-        assertThat(unbounded).isEqualTo(List.of("spec.nodePools.template.tolerations.tolerationSeconds")); // a long
+        assertThat(unbounded).hasSize(3).allMatch(path -> path.endsWith(".tolerationSeconds")); // a long
     }
 
     private interface Visitor {

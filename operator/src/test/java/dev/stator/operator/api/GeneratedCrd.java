@@ -78,7 +78,7 @@ final class GeneratedCrd {
                     maxItems: 32
                     items:
                       type: object
-                      description: The node's own container is named node.
+                      description: The container of a node is named node, and that of a backup or restore stator.
                       x-kubernetes-preserve-unknown-fields: true
                       required: [name]
                       properties:
@@ -162,6 +162,8 @@ final class GeneratedCrd {
                 schema.setXKubernetesListType("map");
                 schema.setXKubernetesListMapKeys(LIST_KEYS.get(path));
             }
+            schema.setXKubernetesValidations( // the generator finds the rule of a component on its field and its method
+                    schema.getXKubernetesValidations().stream().distinct().toList());
             KubernetesFields.required(path).ifPresent(items::setRequired);
             if (schema.getDescription() == null) {
                 schema.setDescription(KubernetesFields.description(path).orElse(null));
@@ -187,7 +189,7 @@ final class GeneratedCrd {
             }
             items.getProperties()
                     .forEach((name, property) -> complete(path.isEmpty() ? name : path + "." + name, property));
-            if (path.equals("spec.nodePools.template")) {
+            if (path.endsWith(".template")) {
                 JSONSchemaProps closed =
                         Objects.requireNonNull(items.getProperties().get("patch"));
                 JSONSchemaProps open = Serialization.unmarshal(PATCH, JSONSchemaProps.class);

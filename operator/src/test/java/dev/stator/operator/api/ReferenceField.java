@@ -24,6 +24,9 @@ record ReferenceField(String prefix, String name, Schema parent) {
             "tolerations", "Toleration",
             "topologySpreadConstraints", "TopologySpreadConstraint");
 
+    /** All templates have the same fields, so one section describes them. */
+    private static final String TEMPLATE = "spec.nodePools[].template";
+
     /** A longer pattern is unreadable in a table, so the row refers to the CRD. */
     private static final int PATTERN_CHARS_MAX = 40;
 
@@ -45,6 +48,14 @@ record ReferenceField(String prefix, String name, Schema parent) {
     }
 
     boolean hasSection() {
+        return isObject() && section().equals(path());
+    }
+
+    private String section() {
+        return name.equals("template") ? TEMPLATE : path();
+    }
+
+    private boolean isObject() {
         return !element().fields().isEmpty() && !KUBERNETES_TYPES.containsKey(name);
     }
 
@@ -84,8 +95,8 @@ record ReferenceField(String prefix, String name, Schema parent) {
 
     private String elementType() {
         Schema element = element();
-        if (hasSection()) {
-            return "[object](#" + path().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "") + ")";
+        if (isObject()) {
+            return "[object](#" + section().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "") + ")";
         }
         if (KUBERNETES_TYPES.containsKey(name)) {
             return "Kubernetes " + code(KUBERNETES_TYPES.get(name));

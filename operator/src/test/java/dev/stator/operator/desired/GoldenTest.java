@@ -123,7 +123,7 @@ class GoldenTest {
         objects.removeIf(object -> !(object instanceof NetworkPolicy));
 
         objects.add(BackupObjects.cronJob(
-                template, Objects.requireNonNull(store.getSpec().backup()), false));
+                template, Objects.requireNonNull(store.getSpec().backup()), false, Optional.empty()));
         objects.add(RestoreObjects.record(store, record, List.of()));
         objects.add(RestoreObjects.job(
                 onOpenShift, Objects.requireNonNull(store.getSpec().restoreFrom()), record, Optional.empty()));

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -60,12 +61,37 @@ class JobRunTest {
 
     @Test
     void lastPodMayWorkLongAfterTheOthers() {
-        assertThat(run("{succeeded: 1}", pod(1, RUNNING)).stall(minute(600))).isEmpty();
+        assertThat(run("{completedIndexes: '0'}", pod(1, RUNNING)).stall(minute(600)))
+                .isEmpty();
+    }
+
+    @Test
+    void lastPodGoesOnWithoutTheOthersSinceItTakesOverTheirWork() {
+        assertThat(run("{}", pod(0, UNSCHEDULED), pod(1, RUNNING)).stall(minute(600)))
+                .isEmpty();
+    }
+
+    @Test
+    void podThatIsDrainedAfterHoursLeavesTimeForItsReplacement() {
+        Pod drained = pod(1, RUNNING);
+        drained.getMetadata().setDeletionTimestamp(minute(600).toString());
+
+        assertThat(run("{completedIndexes: '0'}", drained).stall(minute(601))).isEmpty();
+    }
+
+    @Test
+    void initContainerOfAPolicyIsNamedAsTheCause() {
+        String init = "{phase: %s, initContainerStatuses: [{name: mesh, state: %s}]}";
+        Pod failed = pod(0, init.formatted("Failed", "{terminated: {exitCode: 3}}"));
+        Pod waits = pod(0, init.formatted("Pending", "{waiting: {reason: ErrImagePull}}"));
+
+        assertThat(failure(run("{}", failed), 0)).contains("the init container mesh exited with status 3, Error");
+        assertThat(failure(run("{}", waits), 0)).contains("a pod cannot start: ErrImagePull");
     }
 
     @Test
     void refusedPodsAreExplained() {
-        JobRun run = new JobRun(job("{}"), List.of(), Optional.of("exceeded quota"));
+        JobRun run = new JobRun(job("{}"), List.of(), Optional.of("exceeded quota"), Map.of());
 
         assertThat(failure(run, 4)).contains("Kubernetes cannot create a pod: exceeded quota");
     }
@@ -87,13 +113,13 @@ class JobRunTest {
     }
 
     private static JobRun run(String status, Pod... pods) {
-        return new JobRun(job(status), List.of(pods), Optional.empty());
+        return new JobRun(job(status), List.of(pods), Optional.empty(), Map.of());
     }
 
     private static Job job(String status) {
         return Serialization.unmarshal("""
                 metadata: {name: nightly, creationTimestamp: '2026-01-01T00:00:00Z'}
-                spec: {completions: 2}
+                spec: {completions: 2, template: {spec: {containers: [{name: stator, args: [backup]}]}}}
                 status: %s
                 """.formatted(status), Job.class);
     }

@@ -69,7 +69,11 @@ class BackupsTest {
         assertThat(backup().lastFailure()).isEqualTo(new JobFailure("2026-01-01T00:00:00Z", "first", "no such bucket"));
         assertThat(backup().lastSuccess())
                 .isEqualTo(new BackupStatus.Success(
-                        "2026-01-01T00:05:00Z", "2026-01-01T00:00:00Z", "second-job-second-1", "s3://backups/cart"));
+                        "2026-01-01T00:05:00Z",
+                        "2026-01-01T00:00:00Z",
+                        "second-job-second-1",
+                        "s3://backups/cart",
+                        null));
         assertThat(backup().dueBy()).as("an hour and twice five minutes late").isEqualTo("2026-01-01T04:10:00Z");
         assertThat(cluster.condition("BackedUp")).isEqualTo("True BackupSucceeded");
         assertThat(cluster.events()).containsOnlyOnce("Warning BackupFailed", "Normal BackupSucceeded");

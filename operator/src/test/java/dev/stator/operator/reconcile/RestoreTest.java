@@ -97,6 +97,26 @@ class RestoreTest {
     }
 
     @Test
+    void restoreThatLosesItsRecordKeepsItsBackup() {
+        cluster.applyAndRest(RESTORED);
+        List<String> arguments = jobs.arguments(JOB);
+        cluster.pass(Duration.ofMinutes(1));
+
+        deleteRecord();
+
+        assertThat(jobs.arguments(JOB)).isEqualTo(arguments);
+    }
+
+    @Test
+    void refusalThatAsksForANameSaysWhichFieldSetsIt() {
+        cluster.applyAndRest(RESTORED);
+
+        fail("stator: monday has far more keys than tuesday; choose one with --name");
+
+        assertThat(cluster.message("Ready")).contains("monday", "spec.restoreFrom.backup");
+    }
+
+    @Test
     void volumesOfAnEarlierStoreAreNotFilled() {
         cluster.applyAndRest(CART);
         cluster.delete();

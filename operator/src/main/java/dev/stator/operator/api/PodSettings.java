@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.generator.annotation.Size;
-import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Toleration;
@@ -15,10 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Settings that a pool adds to its pods, as in Kubernetes. A local cluster has no pods and ignores them. */
-@ValidationRule(value = Rules.NODE_KEPT, message = Rules.NODE_KEPT_MESSAGE, fieldPath = ".patch")
+/** Settings of the pods of a pool or a Job, as in Kubernetes. A local cluster has no pods and ignores them. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record NodeTemplate(
+public record PodSettings(
         @JsonPropertyDescription("metadata adds labels and annotations to the pods.") @Nullable
         Metadata metadata,
 
@@ -28,15 +26,16 @@ public record NodeTemplate(
         @JsonPropertyDescription("The pods tolerate these taints.")
         List<Toleration> tolerations,
 
-        @JsonPropertyDescription("affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, they"
-                + " spread over hosts and zones where possible.")
+        @JsonPropertyDescription(
+                "affinity sets the scheduling constraints of the pods. Without a podAntiAffinity, nodes"
+                        + " spread over hosts and zones where possible.")
         @Nullable
         Affinity affinity,
 
         @JsonPropertyDescription("These constraints spread the pods over the topology of the Kubernetes cluster.")
         List<TopologySpreadConstraint> topologySpreadConstraints,
 
-        @JsonPropertyDescription("The image of the nodes is pulled with these Secrets.")
+        @JsonPropertyDescription("The images of the pods are pulled with these Secrets.")
         List<LocalObjectReference> imagePullSecrets,
 
         @JsonPropertyDescription("The pods have this PriorityClass.") @Size(min = 1, max = 253) @Nullable
@@ -55,11 +54,16 @@ public record NodeTemplate(
 
         @JsonPropertyDescription(
                 "patch is a strategic merge patch of the pod template's spec, for all other settings, such"
-                        + " as environment variables, volumes and sidecars. The node's own container is named node.")
+                        + " as environment variables, volumes and sidecars. The container of a node is named node, and"
+                        + " that of a backup or restore stator.")
         @Nullable
         JsonNode patch) {
 
-    public NodeTemplate {
+    /** The settings of pods without a template. */
+    public static final PodSettings NONE =
+            new PodSettings(null, Map.of(), List.of(), null, List.of(), List.of(), null, null, null, null);
+
+    public PodSettings {
         nodeSelector = nodeSelector == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(nodeSelector));
         tolerations = tolerations == null ? List.of() : List.copyOf(tolerations);
         topologySpreadConstraints =
