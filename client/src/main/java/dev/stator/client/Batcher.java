@@ -59,6 +59,9 @@ final class Batcher {
     /** The mean size of the values that the last batch has read. A batch asks for no more than fit into its limit. */
     private int readBytes;
 
+    /** Once it is true, a foreign page in place of results means an outage, and no gateway that lacks batches. */
+    private boolean hasGotResults;
+
     private boolean isSendDue;
 
     /** @param hasRoom whether the caller can take more results; it calls {@link #sendSoon} when that changes */
@@ -246,6 +249,7 @@ final class Batcher {
                 return;
             }
             if (results.isPresent()) {
+                hasGotResults = true;
                 results.get().stream()
                         .filter(result -> result.status() == 200 || result.status() == 300)
                         .mapToInt(result -> result.body().length)
@@ -257,6 +261,9 @@ final class Batcher {
                 }
             } else if (answer.status() == 401) {
                 batch.forEach(operation -> operation.answered(answer, answering, false));
+            } else if (answer.status() < 400 && hasGotResults) {
+                Answer page = answer.withFlaw(NodeAnswers.NO_NODE);
+                batch.forEach(operation -> operation.answered(page, answering, false));
             } else {
                 boolean isOpen = answer.status() < 400 || answer.isForeign() && !NodeAnswers.deniesWrite(answer);
                 batch.forEach(operation -> operation.attempts.addMaybeApplied(isOpen ? 1 : 0));

@@ -25,7 +25,7 @@ final class NodeAnswers {
     /** A gateway gives these statuses before it passes a request on. Any other may replace the answer of a node. */
     private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 413, 414, 429, 431);
 
-    private static final String NO_NODE = "something other than a node answered";
+    static final String NO_NODE = "something other than a node answered";
 
     private NodeAnswers() {}
 

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -36,7 +35,6 @@ class GatewayAnswersTest {
     @AutoClose
     private final Opened opened = new Opened();
 
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private FakeNode gateway;
 
     @BeforeEach
@@ -176,7 +174,7 @@ class GatewayAnswersTest {
                 FakeNode.foreign(200, "maintenance"),
                 FakeNode.status(204)));
         BatchingClient client = opened.add(
-                        StatorClient.open(config().withPatience(new Patience(Duration.ofMinutes(1), warnings::add))))
+                        StatorClient.open(config().withPatience(new Patience(Duration.ofMinutes(1), line -> {}))))
                 .batching();
 
         WriteResult result = client.put(KEY, MILK, WriteOptions.PLAIN.withTtl(Duration.ofHours(1)))
@@ -189,6 +187,17 @@ class GatewayAnswersTest {
                 .as("the TTL of all attempts that may have been applied")
                 .singleElement()
                 .isNotEqualTo("3600000ms");
+    }
+
+    @Test
+    void batchIsSentAgainAsABatchAfterAMaintenancePage() throws Exception {
+        FakeNode.Script results = FakeNode.value("{\"results\":[{\"status\":204,\"context\":\"c\"}]}");
+        gateway.answersFromNowOn(FakeNode.inTurn(results, FakeNode.foreign(200, "maintenance"), results));
+        BatchingClient client = opened.add(StatorClient.open(config())).batching();
+        client.put(KEY, MILK, WriteOptions.PLAIN).get();
+
+        assertThat(client.put(KEY, MILK, WriteOptions.PLAIN).get()).isInstanceOf(WriteResult.Written.class);
+        assertThat(gateway.asked()).isEmpty();
     }
 
     @Test
