@@ -151,7 +151,7 @@ final class Batcher {
                 long now = System.nanoTime();
                 window.end(counted, verdict, now);
                 done.accept(verdict);
-                if (verdict instanceof Verdict.Take) {
+                if (verdict instanceof Verdict.Take || isPage(verdict) && !hasGotResults) {
                     failuresInTurn = 0;
                 } else if (attempts.isUsedUp()) {
                     boolean isOfOneKey = query.method() != HttpMethod.POST && ((Verdict.GiveUp) verdict).status() != 0;
@@ -209,7 +209,7 @@ final class Batcher {
             Query request =
                     BatchCodec.request(batch.stream().map(Operation::begin).toList());
             int bytes = batch.stream().mapToInt(Operation::expectedBytes).sum();
-            Attempts attempts = calls.oneRound(new RetryBudget());
+            Attempts attempts = calls.oneRound(new RetryBudget(), hasGotResults);
             Call call = call(request, bytes, attempts, verdict -> {
                 batches--;
                 ended(batch, verdict, attempts);
@@ -231,6 +231,8 @@ final class Batcher {
                 answered(batch, take.answer(), answering);
             } else if (batch.stream().anyMatch(operation -> operation.isAborted)) {
                 batch.forEach(Operation::enqueue);
+            } else if (isPage(verdict) && !hasGotResults) {
+                unbatch(batch, 200);
             } else if (attempts.isUsedUp()) {
                 batch.forEach(operation -> operation.failedWith(attempts));
             } else {
@@ -261,16 +263,22 @@ final class Batcher {
                 }
             } else if (answer.status() == 401) {
                 batch.forEach(operation -> operation.answered(answer, answering, false));
-            } else if (answer.status() < 400 && hasGotResults) {
-                Answer page = answer.withFlaw(NodeAnswers.NO_NODE);
-                batch.forEach(operation -> operation.answered(page, answering, false));
             } else {
                 boolean isOpen = answer.status() < 400 || answer.isForeign() && !NodeAnswers.deniesWrite(answer);
                 batch.forEach(operation -> operation.attempts.addMaybeApplied(isOpen ? 1 : 0));
-                forSingles.addAll(batch);
-                if (answer.status() != 400) {
-                    unbatchedUntil = System.nanoTime() + UNBATCHED_NANOS;
-                }
+                unbatch(batch, answer.status());
+            }
+        }
+
+        /** Returns whether a gateway has answered with a page or a redirect of its own. */
+        private static boolean isPage(Verdict verdict) {
+            return verdict instanceof Verdict.GiveUp end && end.status() > 0 && end.status() < 400;
+        }
+
+        private void unbatch(List<Operation> batch, int status) {
+            forSingles.addAll(batch);
+            if (status != 400) {
+                unbatchedUntil = System.nanoTime() + UNBATCHED_NANOS;
             }
         }
 

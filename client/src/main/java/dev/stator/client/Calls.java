@@ -10,9 +10,17 @@ record Calls(ClientConfig config, Nodes nodes, EventLoop loop, RandomGenerator r
         return attempts(budget, outage);
     }
 
-    /** Returns a single round of attempts, which says nothing of an outage: that of a batch, or of the ring. */
-    Attempts oneRound(RetryBudget budget) {
-        return attempts(budget, new Outage(Patience.NONE));
+    /**
+     * Returns a single round of attempts, which says nothing of an outage: that of a batch, or of the ring.
+     *
+     * @param hasNodeAnswered whether a node has answered such a request before
+     */
+    Attempts oneRound(RetryBudget budget, boolean hasNodeAnswered) {
+        Outage own = new Outage(Patience.NONE);
+        if (hasNodeAnswered) {
+            own.nodeAnswered();
+        }
+        return attempts(budget, own);
     }
 
     private Attempts attempts(RetryBudget budget, Outage known) {

@@ -17,6 +17,7 @@ import java.util.Set;
  * <ul>
  *   <li>An error has the type of a node's problem, or a header that only nodes send.
  *   <li>The result for a key has a context. That of a write has the status 204, or says which nodes hold the write.
+ *   <li>The answer to a batch has results.
  *   <li>A page of a list has the type of JSON Lines, and whole lines of keys.
  *   <li>The store, the ring and the place of a key are JSON objects with their fields.
  * </ul>
@@ -25,7 +26,7 @@ final class NodeAnswers {
     /** A gateway gives these statuses before it passes a request on. Any other may replace the answer of a node. */
     private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 413, 414, 429, 431);
 
-    static final String NO_NODE = "something other than a node answered";
+    private static final String NO_NODE = "something other than a node answered";
 
     private NodeAnswers() {}
 
@@ -47,7 +48,7 @@ final class NodeAnswers {
         if (answer.status() >= 400) {
             return unless(hasHeaderOfANode(answer) || ProblemReader.isOfANode(answer));
         } else if (query.method() == HttpMethod.POST) {
-            return Optional.empty(); // BatchCodec checks the results while it reads them
+            return unless(answer.status() == 200 && beginsWithResults(answer.body()));
         } else if (query.method() != HttpMethod.GET) {
             return unless(answer.has("stator-context") && (answer.status() == 204 || answer.has("stator-write")));
         } else if (query.key().isPresent() || resource.startsWith("/v1/keys/") || hasParameter(path, "key=")) {
@@ -109,6 +110,15 @@ final class NodeAnswers {
             }
         }
         return Optional.empty();
+    }
+
+    /** {@link BatchCodec} checks the rest while it reads it. */
+    private static boolean beginsWithResults(byte[] body) {
+        try (JsonParser json = Results.JSON.getFactory().createParser(body)) {
+            return json.nextToken() == JsonToken.START_OBJECT && "results".equals(json.nextFieldName());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Returns the names of the fields if the bytes are one whole JSON object, and else none. It holds no value. */

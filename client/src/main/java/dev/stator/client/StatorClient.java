@@ -390,7 +390,7 @@ public final class StatorClient implements AutoCloseable {
     }
 
     private void refreshRing() {
-        begin(Query.get("/v1/ring?owners=true"), calls.oneRound(budget), verdict -> {
+        begin(Query.get("/v1/ring?owners=true"), calls.oneRound(budget, false), verdict -> {
             boolean isKnown = Results.ringIn(verdict).map(this::adopted).orElse(false);
             if (!ringKnown.isDone()) {
                 callbacks.execute(() -> ringKnown.complete(isKnown));
