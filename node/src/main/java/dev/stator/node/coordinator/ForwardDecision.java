@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *       out.
  *   <li>A refusal counts only if no other attempt may have been carried out. Otherwise the outcome is that of the other
  *       attempt, or unknown.
+ *   <li>If all targets have refused, and one of them for a full disk, all further fallbacks become targets.
  *   <li>If all nodes in reach have refused, and some of them for a full disk or a wrong clock, these are asked once
  *       more, one after the other, and the first that can take the write does so.
  *   <li>The nodes that seem to be out of reach are asked at the end.
@@ -50,6 +52,8 @@ final class ForwardDecision {
     private final Deque<Target> reluctant = new ArrayDeque<>(0);
     private final Set<Target> asked = new HashSet<>(2); // without an answer yet
     private final Set<Target> silent = new HashSet<>(0); // those of them that no longer delay others
+    private @Nullable Supplier<List<Target>> further;
+    private boolean isAnyFull;
     private WriteOutcome.Rejected rejection;
     private @Nullable WriteOutcome refusal;
     private boolean maybeApplied;
@@ -57,10 +61,12 @@ final class ForwardDecision {
     private boolean isLastTurn;
 
     /**
+     * @param further the fallbacks behind the targets; a large cluster has many, so they are seldom looked up
      * @param outOfReach nodes to ask when no other one is left
      * @param required W
      */
-    ForwardDecision(List<Target> targets, List<Target> outOfReach, int required) {
+    ForwardDecision(List<Target> targets, Supplier<List<Target>> further, List<Target> outOfReach, int required) {
+        this.further = further;
         this.required = required;
         this.targets = new ArrayDeque<>(targets);
         this.outOfReach = new ArrayDeque<>(outOfReach);
@@ -88,6 +94,7 @@ final class ForwardDecision {
                 return afterOutcome(outcome.outcome());
             }
             rejection = rejected; // this node could not; the next one may
+            isAnyFull |= rejected.why() == WriteOutcome.Why.DISK_FULL;
         }
         return refusal == null && isIdle() ? next() : endIfNoneIsLeft(); // that node has done nothing
     }
@@ -120,6 +127,7 @@ final class ForwardDecision {
     }
 
     private void recordReluctance(Target target, Reply.Reason reason) {
+        isAnyFull |= reason == Reply.Reason.DISK_FULL;
         boolean isReluctant = reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.CLOCK;
         if (isReluctant && !isLastTurn) {
             reluctant.add(target);
@@ -131,6 +139,10 @@ final class ForwardDecision {
     }
 
     private Step next() {
+        if (targets.isEmpty() && isAnyFull && further != null) {
+            targets.addAll(further.get());
+            further = null;
+        }
         Target target = targets.poll();
         if (target == null && (reluctant.isEmpty() || refusal != null)) {
             target = outOfReach.poll();

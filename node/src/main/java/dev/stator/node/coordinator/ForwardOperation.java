@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>the owners in reach, the nearest first;
- *   <li>the first fallbacks, if quorums are sloppy; this node may be one of them;
+ *   <li>the first fallbacks, if quorums are sloppy, and all others if disks turn out to be full; this node may be one
+ *       of them;
  *   <li>the owners that seem to be out of reach but not dead, if quorums are strict.
  * </ol>
  *
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardOperation {
     private static final int SILENCE_DIVISOR = 5;
-    private static final int FALLBACKS_MAX = 3;
+    private static final int FALLBACKS_FIRST = 3;
     private static final long AGAIN_MILLIS = 50;
 
     private final OperationContext context;
@@ -88,9 +90,17 @@ final class ForwardOperation {
             }
         }
         if (context.settings.isSloppy()) {
-            addFallbacks(targets, route, write);
+            addFallbacks(targets, route, write, FALLBACKS_FIRST);
         }
-        return new ForwardDecision(targets, outOfReach, context.settings.writeQuorum());
+        Supplier<List<Target>> further = () -> {
+            List<Target> all = new ArrayList<>();
+            if (context.settings.isSloppy()) {
+                addFallbacks(all, route, write, Integer.MAX_VALUE);
+                all.removeAll(targets);
+            }
+            return all;
+        };
+        return new ForwardDecision(targets, further, outOfReach, context.settings.writeQuorum());
     }
 
     /**
@@ -103,19 +113,19 @@ final class ForwardOperation {
     }
 
     /** Adds fallbacks in preference order, those that coordinate puts first. */
-    private static void addFallbacks(List<Target> targets, Route route, ClientWrite write) {
+    private static void addFallbacks(List<Target> targets, Route route, ClientWrite write, int countMax) {
         ClusterView view = route.view();
         Placement placement = route.placement();
-        List<Target> willing = new ArrayList<>(FALLBACKS_MAX);
+        List<Target> willing = new ArrayList<>(FALLBACKS_FIRST);
         List<Target> others = new ArrayList<>(0);
         for (StoreId store : PreferenceList.of(view.ring(), write.key()).fallbacks()) {
             boolean isUsable = write.isDelete() ? view.isUsableForDeletes(store) : view.isUsable(store);
             if (isUsable && view.isReachable(store) && !placement.writers().contains(store)) {
                 List<Target> list = write.isDelete() || view.coordinatesPuts(store) ? willing : others;
-                if (list.size() < FALLBACKS_MAX) {
+                if (list.size() < countMax) {
                     list.add(new Target(store, true));
                 }
-                if (willing.size() == FALLBACKS_MAX) {
+                if (willing.size() == countMax) {
                     break;
                 }
             }

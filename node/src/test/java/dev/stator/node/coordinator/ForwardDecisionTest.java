@@ -26,7 +26,8 @@ class ForwardDecisionTest {
      * answers.
      */
     private static List<String> steps(Object... events) {
-        ForwardDecision decision = new ForwardDecision(List.of(target("a"), target("b")), List.of(target("c")), 2);
+        ForwardDecision decision =
+                new ForwardDecision(List.of(target("a"), target("b")), List::of, List.of(target("c")), 2);
         List<String> steps = new ArrayList<>(List.of(text(decision.first())));
         for (int at = 0; at < events.length; at++) {
             if (events[at].equals("silence")) {

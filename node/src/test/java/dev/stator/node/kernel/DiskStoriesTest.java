@@ -217,6 +217,15 @@ class DiskStoriesTest {
     }
 
     @Test
+    void putReachesTheLastFallbacksIfAllOtherDisksHaveJustFilledUp() {
+        Story eight = Story.of(2, 1, 2, "A", "B", "C", "D", "E", "F", "G", "H");
+        List.of("A", "B", "C", "D", "E", "F").forEach(name -> eight.node(name).disk(DiskState.FULL));
+
+        assertThat(eight.node("A").written(put("v")).hinted()).isEqualTo(2);
+        assertThat(valuesOf(eight.node("H").hint())).containsExactly("v");
+    }
+
+    @Test
     void hintsGoToFillingDisksLast() {
         for (String node : new String[] {"A", "D", "E", "F"}) {
             story.node(node).cannotReach("C");
