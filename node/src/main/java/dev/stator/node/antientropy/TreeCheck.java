@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>Unknown leaves are counted first. If a leaf cannot be scanned in {@value #FAILURES_MAX} attempts, its sum
  *       becomes unknown, so that its keys are compared with the other owners' one by one, and the pass continues behind
  *       it.
- *   <li>{@link Tombstones} and {@link ClockPruning} see each record, and need no scan of their own.
+ *   <li>{@link Tombstones}, {@link ExpiredValues} and {@link ClockPruning} see each record, and need no scan of their
+ *       own.
  *   <li>The node's budget and {@link PassPace} say when the next page is read. The pass also waits for {@link
  *       Tombstones}, so that it leaves no garbage to the next pass.
  *   <li>It notes its place after each {@value #UNNOTED_BYTES_MAX} bytes, and goes on there after a restart. So a shard
  *       with less data writes nothing. Nor does a node in doubt, which gets no view.
- *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner.
+ *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner or
+ *       the disk fills up.
  * </ol>
  *
  * One loop.
@@ -45,6 +47,7 @@ final class TreeCheck {
     private static final long UNNOTED_BYTES_MAX = 32 << 20;
 
     private static final long PASS_PAUSE_MILLIS = 60_000;
+    private static final long PAUSES_WHILE_SPACE_IS_SHORT = 5;
     private static final int FAILURES_MAX = 3;
 
     /** A range of leaves being counted. The leaves {@code next} to {@code last} are not settled yet. */
@@ -74,6 +77,7 @@ final class TreeCheck {
     private final Consumer<Key> healing;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
+    private final ExpiredValues expired;
     private final long pausesBetweenPasses;
     private List<Integer> partitions = List.of();
     private boolean isStarted;
@@ -106,6 +110,7 @@ final class TreeCheck {
         this.healing = healing;
         this.tombstones = tombstones;
         this.clockPruning = clockPruning;
+        this.expired = new ExpiredValues(context);
         this.pausesBetweenPasses =
                 Math.max(1, Math.min(PASS_PAUSE_MILLIS, settings.tombstoneMillis() / 2) / PassPace.PAUSE_MILLIS);
         this.begun = clock.monotonic();
@@ -120,6 +125,7 @@ final class TreeCheck {
             }
         }
         partitions = own;
+        expired.viewChanged(view);
         if (!isStarted) {
             isStarted = true;
             timers.after(PassPace.PAUSE_MILLIS, () -> PassPlace.read(context.storage(), shard, this::start));
@@ -162,7 +168,7 @@ final class TreeCheck {
         if (unknown.isPresent()) {
             begin(unknown.get().partition(), unknown.get().leaf(), unknown.get().leaf());
         } else if (rest > 0) {
-            rest--;
+            rest = (expired.isSpaceShort() ? Math.min(rest, PAUSES_WHILE_SPACE_IS_SHORT) : rest) - 1;
             begun = clock.monotonic();
             pause();
         } else if (done < partitions.size()) {
@@ -239,11 +245,16 @@ final class TreeCheck {
     private void take(Stretch now, Storage.Scan.Page page) {
         long bytes = 0;
         long garbageBytes = 0;
+        long expiredBytes = 0;
         for (Storage.Entry entry : page.entries()) {
             long size = LeafTable.weight(
                     entry.record() instanceof Storage.Lookup.Found found ? found.record() : StoredRecord.ABSENT);
             bytes += size;
-            garbageBytes += check(entry) ? size : 0;
+            if (isExpired(entry)) {
+                expiredBytes += size;
+            } else if (check(entry)) {
+                garbageBytes += size;
+            }
             now.after = entry.key();
         }
         double before = now.share;
@@ -251,19 +262,24 @@ final class TreeCheck {
         notePlace(bytes);
         pace.read(
                 bytes,
-                tombstones.isBlocked() ? 0 : garbageBytes,
+                expiredBytes + (tombstones.isBlocked() ? 0 : garbageBytes),
                 (now.share - before) / Math.max(1, partitions.size()));
         long budgetBytes = pace.budgetBytes(bytes, garbageBytes, leaves.futureGarbageBytes());
         long pauseMillis = pace.pauseMillis(page.isLast(), budget.isBusy());
         if (pauseMillis > 0 || page.isLast()) {
             tombstones.beginBatches();
         }
-        Runnable next = () -> timers.after(pauseMillis, () -> tombstones.whenRoom(this::resume));
+        Runnable next =
+                () -> expired.deleteFound(() -> timers.after(pauseMillis, () -> tombstones.whenRoom(this::resume)));
         if (budgetBytes > 0) {
             budget.next(0, budgetBytes, next);
         } else {
             next.run();
         }
+    }
+
+    private boolean isExpired(Storage.Entry entry) {
+        return entry.record() instanceof Storage.Lookup.Found found && expired.check(entry.key(), found.record());
     }
 
     /** Returns whether the record is garbage that is due for a step towards its purge. */

@@ -66,6 +66,8 @@ public interface Telemetry {
         HINT_EXPIRED,
         /** The store has purged the tombstones of a key, since no node holds anything older (PROTOCOL rule 14). */
         PURGED,
+        /** The store has deleted the expired values of a key, since its disk fills up (PROTOCOL rule 21). */
+        EXPIRED_DELETED,
         /** The store has pruned dots of former actors, since no node holds a write of theirs (PROTOCOL rule 16). */
         PRUNED,
         /** Two owners have compared a partition and repaired the differences. */

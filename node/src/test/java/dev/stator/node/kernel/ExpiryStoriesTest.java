@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.DiskState;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
@@ -49,6 +50,52 @@ class ExpiryStoriesTest {
             assertThat(seen(each, name).live()).as(name).hasSize(1);
         }
         assertThat(each.node("b").stored()).as("nothing was written").isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @EnumSource(StoreSettings.ConflictResolution.class)
+    void fillingDisksDeleteExpiredValuesOnAllOwners(StoreSettings.ConflictResolution conflicts) {
+        Story each = Story.of(conflicts, StoreSettings.Durability.FSYNC, "a", "b", "c", "d");
+        each.node("a").written(expiring("milk"));
+        each.disk(DiskState.FULL, "a");
+        each.disk(DiskState.FILLING, "b");
+        each.pass(TTL_MILLIS - WRITE_MILLIS - 1);
+        assertThat(valuesOf(each.node("a").stored())).containsExactly("milk");
+
+        each.pass(10_000);
+
+        assertThat(each.node("a").stored().values()).isEmpty();
+        assertThat(each.node("a").stored().live()).hasSize(1);
+        assertThat(List.of("b", "c"))
+                .allMatch(name -> each.node(name).stored().equals(each.node("a").stored()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(StoreSettings.ConflictResolution.class)
+    void deletionOfAnExpiredValueSparesThePutThatTheFullOwnerHasMissed(StoreSettings.ConflictResolution conflicts) {
+        Story each = Story.of(conflicts, StoreSettings.Durability.FSYNC, "a", "b", "c", "d");
+        each.node("a").written(expiring("milk"));
+        each.disk(DiskState.FULL, "a");
+        each.node("b").written(put("more milk"));
+
+        each.pass(2 * TTL_MILLIS);
+
+        assertThat(each.node("a").stored().values()).isEmpty();
+        assertThat(valuesOf(each.node("b").stored())).containsExactly("more milk");
+        assertThat(each.node("a").values()).containsExactly("more milk");
+    }
+
+    @Test
+    void fullNodeDeletesNothingByAClockThatIsOffOrUnchecked() {
+        story.node("a").written(expiring("milk"));
+        story.disk(DiskState.FULL, "a", "b");
+        story.node("a").findsItsClockWrong();
+        story.node("b").cannotReach("a", "c");
+
+        story.pass(3 * TTL_MILLIS);
+
+        assertThat(List.of("a", "b", "c"))
+                .allMatch(name -> !story.node(name).stored().values().isEmpty());
     }
 
     @Test

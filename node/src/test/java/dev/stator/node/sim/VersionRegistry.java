@@ -1,9 +1,12 @@
 package dev.stator.node.sim;
 
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Condition;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Dot;
 import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.ExpiryTombstone;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
@@ -49,6 +52,9 @@ final class VersionRegistry implements Checker {
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
         for (Version version : after.state().live()) {
             Made known = of(key).get(version.dot());
+            if (known == null && !version.sibling().isValue()) {
+                admitIfOfExpiry(node, key, before, version.sibling().identity());
+            }
             Optional<UserWrite> author = authorOf(version.sibling());
             if (author.isEmpty()) {
                 history.violated(
@@ -65,6 +71,17 @@ final class VersionRegistry implements Checker {
                         "a dot names one write",
                         version.dot() + " names " + known.write() + " and, at " + node + ", " + author.get() + "; key="
                                 + key);
+            }
+        }
+    }
+
+    /** A node may delete a value that has expired by its clock (PROTOCOL rule 21). That counts as a write. */
+    private void admitIfOfExpiry(SimNode node, Key key, StoredRecord before, WriteIdentity identity) {
+        for (Version value : before.state().live()) {
+            if (ExpiryTombstone.identity(value.dot()).equals(identity)
+                    && value.sibling().expires() <= node.clock().wall().millis()) {
+                Optional<CausalContext> seen = Optional.of(new CausalContext(DottedSet.of(value.dot()), List.of()));
+                deletes.put(identity, new UserWrite(-1, ClientWrite.delete(key, "expiry", seen, Condition.NONE)));
             }
         }
     }

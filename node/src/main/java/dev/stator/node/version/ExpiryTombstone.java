@@ -1,0 +1,44 @@
+package dev.stator.node.version;
+
+import java.util.List;
+
+/**
+ * The tombstone that takes the place of an expired value on a nearly full disk (PROTOCOL rule 21). It replaces that one
+ * version, and no write that the node has missed. Its dot and identity follow from the value's dot, so all owners make
+ * the same one and need not agree first. Pure.
+ */
+public final class ExpiryTombstone {
+    private ExpiryTombstone() {}
+
+    /**
+     * Returns the state with a tombstone for each value that has expired by {@code now}; the same object if none has.
+     * Such a tombstone is old when its value would be, so the key is purged no later.
+     */
+    public static KeyState replacing(KeyState state, long now, AgeLimits limits) {
+        KeyState next = state;
+        for (Version version : state.live()) {
+            long expires = version.sibling().expires();
+            if (expires <= now) {
+                long time = Math.max(0, expires - (limits.expired() - limits.deleted()));
+                next = next.merge(of(version.dot(), Sibling.tombstone(identity(version.dot()), time)));
+            }
+        }
+        return next;
+    }
+
+    /** The identity of the tombstone for the value with this dot. */
+    public static WriteIdentity identity(Dot expired) {
+        return WriteIdentity.of("expiry of " + expired, Sibling.Kind.TOMBSTONE, 0, "");
+    }
+
+    /** In a register it has the stamp that follows the value's directly: the same clock, and the next actor. */
+    private static KeyState of(Dot expired, Sibling tombstone) {
+        if (expired.actor().isOfRegisters()) {
+            Actor next = Actor.ofRegisters(expired.actor().incarnation() + 1);
+            return KeyState.register(new Dot(next, expired.counter()), tombstone)
+                    .state();
+        }
+        Dot dot = new Dot(new Actor(tombstone.identity().bits(), 1), 1);
+        return new KeyState(DottedSet.of(expired).with(dot), List.of(new Version(dot, tombstone)), List.of());
+    }
+}
