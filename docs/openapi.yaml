@@ -584,8 +584,10 @@ components:
     After:
       name: after
       in: query
-      description: The page begins at this cursor, which is in the last line of the previous page.
-      schema: {type: string, minLength: 1}
+      description: |
+        The page begins at this cursor, which is in the last line of the previous page. An empty one gives the first
+        page.
+      schema: {type: string}
     Limit:
       name: limit
       in: query
@@ -752,6 +754,11 @@ components:
       description: These owners and hints hold the write. A delete of a key that never existed may have none.
       schema: {type: string}
       example: owners=2; hinted=0; required=2
+    StatorIncomplete:
+      description: |
+        A page of a list may lack keys: owners had no disk space, and the nodes that may store their writes did not
+        answer. The value is a sentence that names these nodes.
+      schema: {type: string}
     StatorPageBytes:
       description: A page of a list has this many bytes. A shorter body was cut off on its way.
       schema: {type: integer, minimum: 0}
@@ -810,6 +817,7 @@ components:
         Stator-Siblings: {$ref: '#/components/headers/StatorSiblingsOfKey'}
         Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
         Stator-Page-Bytes: {$ref: '#/components/headers/StatorPageBytes'}
+        Stator-Incomplete: {$ref: '#/components/headers/StatorIncomplete'}
         Vary: {$ref: '#/components/headers/Vary'}
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}

@@ -3,6 +3,7 @@ package dev.stator.e2e;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -26,6 +27,10 @@ final class Ballast {
         try (RandomAccessFile ballast = new RandomAccessFile(file.toFile(), "rw")) {
             ballast.setLength(ballast.length() + Math.max(0, missing));
         }
+    }
+
+    void remove() throws IOException {
+        Files.delete(file);
     }
 
     private static long size(File file) {

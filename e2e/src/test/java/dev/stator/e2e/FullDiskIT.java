@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * FAILURES 11, 92 and 96 with real processes: puts fill one disk of five, then all disks are full, and deletes make
- * room again.
+ * FAILURES 11, 92, 96, 140 and 142 with real processes: puts fill one disk of five, then all disks are full, and deletes
+ * make room again; full owners hide no key; expired values make room by themselves.
  */
 @Tag("faults")
 class FullDiskIT {
@@ -35,8 +36,6 @@ class FullDiskIT {
     private Path directory;
 
     private final Set<Integer> stored = new TreeSet<>();
-    // Keys in "stored" that reads may miss until their hints are delivered.
-    private final Set<Integer> hinted = new TreeSet<>();
     private final Set<Integer> absent = new TreeSet<>();
     private int next;
 
@@ -77,7 +76,6 @@ class FullDiskIT {
             }
             put(20, any.blocking());
             cluster.awaitFullReplication(90);
-            hinted.clear();
             absent.addAll(refused);
             List<String> atLast = new ArrayList<>();
             for (Cluster.Node node : cluster.nodes()) {
@@ -88,6 +86,61 @@ class FullDiskIT {
             assertThat(atLast).isEmpty();
             System.out.println("full disks: " + stored.size() + " keys kept, " + absent.size() + " deleted or refused");
         }
+    }
+
+    @Test
+    void fullOwnersHideNoKeyAndExpiredValuesMakeRoom() throws Exception {
+        try (Cluster cluster = Cluster.upWithDisksOf(CAPACITY_BYTES, directory, Cluster.FIVE);
+                StatorClient client = cluster.client()) {
+            BlockingClient any = client.blocking();
+            List<Ballast> ballasts = ballasts(cluster);
+            for (int node = 0; node < 3; node++) {
+                ballasts.get(node).fillTo(0.97);
+            }
+            awaitFullDisksKnown(cluster, 3);
+            List<String> names =
+                    IntStream.range(0, 100).mapToObj(i -> "hidden/" + i).toList();
+            for (String name : names) {
+                assertThat(any.put(Key.of(name), new byte[100])).isInstanceOf(WriteResult.Written.class);
+            }
+
+            assertThat(cluster.stator("keys").out().lines()).containsExactlyInAnyOrderElementsOf(names);
+            assertThat(cluster.stator("delete", "--prefix", "hidden/", "--yes").out())
+                    .isEqualTo("100 keys deleted\n");
+            for (int node = 0; node < 3; node++) {
+                ballasts.get(node).remove();
+            }
+            awaitFullDisksKnown(cluster, 0);
+            cluster.awaitFullReplication(90);
+            assertThat(any.keys("")).isExhausted();
+
+            WriteOptions briefly = WriteOptions.PLAIN.withTtl(Duration.ofSeconds(1));
+            for (int number = 0; number < 200; number++) {
+                assertThat(any.put(key(number), value(number), briefly)).isInstanceOf(WriteResult.Written.class);
+            }
+            for (Ballast ballast : ballasts) {
+                ballast.fillTo(0.96);
+            }
+            Eventually.within(60, "deleted values").until(() -> IntStream.range(0, ballasts.size())
+                    .anyMatch(node -> cluster.metric(node, "stator_expired_deleted_total") > 0));
+            Eventually.within(60, "free space").until(() -> IntStream.range(0, ballasts.size())
+                    .allMatch(node -> cluster.metric(node, "stator_disk_used_ratio") < 0.94));
+            putUntilAccepted(any);
+        }
+    }
+
+    private static void awaitFullDisksKnown(Cluster cluster, int count) {
+        Eventually.within(30, count + " full disks in the view of each node").until(() -> {
+            for (Cluster.Node node : cluster.nodes()) {
+                try (StatorClient client = cluster.clientOf(node)) {
+                    if (!(client.blocking().fetch("/v1/ring") instanceof StatorClient.Page ring)
+                            || ring.answer().text().split("\"full\"", -1).length != count + 1) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        });
     }
 
     private static List<Ballast> ballasts(Cluster cluster) {
@@ -132,8 +185,8 @@ class FullDiskIT {
                 .until(() -> {
                     int number = next++;
                     WriteResult result = put(client, number);
-                    if (result instanceof WriteResult.Written written) {
-                        note(number, written);
+                    if (result instanceof WriteResult.Written) {
+                        stored.add(number);
                         return false;
                     }
                     if (result instanceof WriteResult.Unknown) { // the disk fills up at this moment
@@ -155,8 +208,8 @@ class FullDiskIT {
                 .until(() -> {
                     int number = next++;
                     WriteResult result = put(client, number);
-                    if (result instanceof WriteResult.Written written) {
-                        note(number, written);
+                    if (result instanceof WriteResult.Written) {
+                        stored.add(number);
                         return true;
                     }
                     if (result instanceof WriteResult.NotApplied) {
@@ -170,16 +223,8 @@ class FullDiskIT {
     private void put(int count, BlockingClient client) throws InterruptedException {
         for (int i = 0; i < count; i++) {
             int number = next++;
-            assertThat(put(client, number))
-                    .as("put " + number)
-                    .isInstanceOfSatisfying(WriteResult.Written.class, written -> note(number, written));
-        }
-    }
-
-    private void note(int number, WriteResult.Written written) {
-        stored.add(number);
-        if (!KeyHistory.isByOwners(written)) {
-            hinted.add(number);
+            assertThat(put(client, number)).as("put " + number).isInstanceOf(WriteResult.Written.class);
+            stored.add(number);
         }
     }
 
@@ -193,7 +238,6 @@ class FullDiskIT {
                     .as("delete of " + number)
                     .isInstanceOf(WriteResult.Written.class);
             stored.remove(number);
-            hinted.remove(number);
             absent.add(number);
         }
     }
@@ -202,9 +246,7 @@ class FullDiskIT {
         List<String> wrong = new ArrayList<>();
         for (int number : stored) {
             ReadResult read = client.get(key(number));
-            if (read instanceof ReadResult.NotFound && hinted.contains(number)) {
-                System.out.println("full disks: " + number + " is not yet delivered to its owners");
-            } else if (!(read instanceof ReadResult.Found found) || !Arrays.equals(found.value(), value(number))) {
+            if (!(read instanceof ReadResult.Found found) || !Arrays.equals(found.value(), value(number))) {
                 wrong.add(number + " is " + read.getClass().getSimpleName());
             }
         }

@@ -46,7 +46,7 @@ class HouseRulesTest extends HouseRules {
             Map.entry("antientropy", Set.of("version", "message", "port", "view", "record", "compare")),
             Map.entry("link", Set.of("version", "message", "port", "view", "record", "compare")),
             Map.entry("transfer", Set.of("version", "message", "port", "view")),
-            Map.entry("listing", Set.of("version", "message", "port", "view")),
+            Map.entry("listing", Set.of("version", "message", "port", "view", "handoff")),
             Map.entry("membership", Set.of("version", "message", "port", "view")),
             Map.entry("rollback", Set.of("version", "message", "port", "view", "membership")),
             Map.entry("kernel", PROTOCOL_ROOMS),

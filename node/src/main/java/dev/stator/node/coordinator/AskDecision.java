@@ -1,6 +1,8 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Reply;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.WriteIdentity;
@@ -9,15 +11,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what other owners know, before a put without a context or with a condition (PROTOCOL §1, rule 18). The
- * coordinator's own record is not among the answers, since it is read when the key is taken. Pure; one loop.
+ * Collects what other owners know, before a put without a context or with a condition (PROTOCOL §1, rule 18), and
+ * the hints for full owners (rule 36). The coordinator's own record is not among the answers, since it is read when the
+ * key is taken. Pure; one loop.
  */
 final class AskDecision {
     private final int wanted;
     private final Map<StoreId, KeyState> answers = new LinkedHashMap<>();
+    private final Map<StoreId, KeyState> hints = new LinkedHashMap<>(0);
+    private HintAnswers searched = HintAnswers.NOT_NEEDED;
+    private List<StoreId> ownersHere = List.of();
     private @Nullable KeyState ownBefore;
 
     /**
@@ -32,12 +40,22 @@ final class AskDecision {
         if (settings.keepsLastOnly() && write.condition().isNone() && !attempt.askFirst()) {
             return 0;
         }
-        boolean asksAsPlain = write.context().isEmpty() || write.isDeleteUnseen() || attempt.askFirst();
+        boolean asksAsPlain = asksAsPlain(write, attempt);
         int owners = asksAsPlain ? settings.askQuorum() : 1;
         if (!write.condition().isNone()) {
             owners = Math.max(settings.readQuorum(), Math.max(owners, settings.askQuorum()));
         }
         return isOwner ? owners - 1 : owners;
+    }
+
+    private static boolean asksAsPlain(ClientWrite write, Attempt attempt) {
+        return write.context().isEmpty() || write.isDeleteUnseen() || attempt.askFirst();
+    }
+
+    /** Does the write depend on what other nodes know? */
+    static boolean readsFirst(CoordinatorSettings settings, ClientWrite write, Attempt attempt) {
+        return !write.condition().isNone()
+                || (settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt));
     }
 
     /**
@@ -57,6 +75,29 @@ final class AskDecision {
         answers.put(owner, state);
     }
 
+    /** @param self this node, if it is an owner */
+    void addHints(HintAnswers found, List<StoreId> self) {
+        searched = found;
+        ownersHere = self;
+        found.replies().forEach((fallback, reply) -> {
+            if (reply instanceof Reply.State hint && !hint.state().isAbsent()) {
+                hints.put(fallback, hint.state());
+            }
+        });
+    }
+
+    /** The fallbacks that keep a hint of the key. */
+    Set<StoreId> hintHolders() {
+        return hints.keySet();
+    }
+
+    /** Can no write be hidden by a full disk? */
+    boolean isConclusive() {
+        return searched.isComplete()
+                || searched.isConclusiveWith(Stream.concat(ownersHere.stream(), answers.keySet().stream())
+                        .toList());
+    }
+
     boolean isEnough() {
         return answers.size() >= wanted;
     }
@@ -72,18 +113,29 @@ final class AskDecision {
     /** All answers and the own record, merged, without bytes. */
     KeyState mergedWith(KeyState own) {
         KeyState merged = own;
-        for (KeyState answer : answers.values()) {
+        for (KeyState answer : states()) {
             merged = merged.merge(answer);
         }
         return merged;
     }
 
     Iterable<KeyState> states() {
-        return answers.values();
+        return hints.isEmpty()
+                ? answers.values()
+                : Stream.concat(answers.values().stream(), hints.values().stream())
+                        .toList();
     }
 
     Optional<StoreId> ownerThatKnows(WriteIdentity write) {
-        for (Map.Entry<StoreId, KeyState> answer : answers.entrySet()) {
+        return thatKnows(write, answers);
+    }
+
+    Optional<StoreId> fallbackThatKnows(WriteIdentity write) {
+        return thatKnows(write, hints);
+    }
+
+    private static Optional<StoreId> thatKnows(WriteIdentity write, Map<StoreId, KeyState> states) {
+        for (Map.Entry<StoreId, KeyState> answer : states.entrySet()) {
             List<KnownWrite> found = answer.getValue().dotsOf(write);
             if (!found.isEmpty()) {
                 return Optional.of(answer.getKey());

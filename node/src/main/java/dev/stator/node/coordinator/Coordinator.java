@@ -1,5 +1,6 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.LinkReply;
@@ -56,11 +57,13 @@ public final class Coordinator {
             Ports ports,
             Records records,
             HintBook hints,
+            FullOwners fullOwners,
             Versioning versioning,
             Horizon horizon,
             Calls calls,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
-        context = new OperationContext(settings, ports, records, hints, versioning, horizon, calls, ownReplica);
+        context = new OperationContext(
+                settings, ports, records, hints, fullOwners, versioning, horizon, calls, ownReplica);
         pace = ports.pace();
     }
 

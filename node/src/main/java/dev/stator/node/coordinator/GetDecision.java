@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Collects owners' answers to one read until R of them have answered. It then knows the answer, and which owners need
@@ -42,6 +43,10 @@ final class GetDecision {
 
     int answers() {
         return answers.size();
+    }
+
+    Set<StoreId> owners() {
+        return answers.keySet();
     }
 
     KeyState merged() {

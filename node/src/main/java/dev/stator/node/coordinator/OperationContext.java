@@ -1,5 +1,7 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.node.handoff.FullOwners;
+import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Reply;
@@ -52,6 +54,7 @@ final class OperationContext {
     final ByteBudget values;
     final Records records;
     final HintBook hints;
+    final FullOwners fullOwners;
     final Versioning versioning;
     final Horizon horizon;
     final Calls calls;
@@ -68,6 +71,7 @@ final class OperationContext {
             Ports ports,
             Records records,
             HintBook hints,
+            FullOwners fullOwners,
             Versioning versioning,
             Horizon horizon,
             Calls calls,
@@ -80,6 +84,7 @@ final class OperationContext {
         this.values = ports.values();
         this.records = records;
         this.hints = hints;
+        this.fullOwners = fullOwners;
         this.versioning = versioning;
         this.horizon = horizon;
         this.calls = calls;
@@ -121,6 +126,34 @@ final class OperationContext {
 
     WriteOutcome indeterminate(int acks) {
         return new WriteOutcome.Indeterminate(acks, settings.writeQuorum());
+    }
+
+    /**
+     * The target may be this node itself: during its own move it keeps a key as an owner of one set, and as a hint for
+     * the other.
+     */
+    void send(StoreId store, Request.ToReplica request) {
+        if (store.equals(self())) {
+            ownReplica.accept(request, reply -> calls.reply(store, reply));
+        } else {
+            network.send(store, request);
+        }
+    }
+
+    /** May owners lack writes of the key because their disks were full (PROTOCOL rule 36)? */
+    boolean isBehind(Route route, Key key) {
+        return fullOwners.isBehind(route.view().ring().partitionOf(key));
+    }
+
+    /** Asks the fallbacks for their hints of the key, if its owners are behind. {@code then} may run inside the call. */
+    void searchHints(Route route, Key key, boolean withValues, long waitMillis, Consumer<HintAnswers> then) {
+        int timeout = (int) Math.max(1, waitMillis);
+        fullOwners.search(
+                route.view(),
+                route.view().ring().partitionOf(key),
+                waitMillis,
+                id -> new Request.ReadHint(id, route.fence(), key, timeout, withValues),
+                then);
     }
 
     /** The other owners that reads ask, the nearest first. */

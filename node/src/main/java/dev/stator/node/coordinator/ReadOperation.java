@@ -1,5 +1,6 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
@@ -12,6 +13,7 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.RecordReader;
+import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * One get (PROTOCOL §2):
  *
  * <ol>
+ *   <li>If owners have been full, the fallbacks are asked for their hints first. If one of them is silent, all owners
+ *       are asked, and "not found" needs a conclusive set of answers (PROTOCOL rule 36).
  *   <li>If this node is an owner, it reads its own record first. If that record is in memory, the other owners are
  *       asked with its digest, and answer "same" if theirs is equal. If the cache has only the metadata of a large
  *       value, its digest is used in the same way.
@@ -52,6 +56,8 @@ final class ReadOperation {
     private @Nullable KeyState own;
     private @Nullable KeyState likelyOwn; // whose digest other owners were asked with before the own record was read
     private List<StoreId> sameAsLikely = new ArrayList<>();
+    private HintAnswers hints = HintAnswers.NOT_NEEDED;
+    private int failures; // of owners, in this round
     private boolean answered;
     private boolean hintIsBeingRead;
     private int round;
@@ -83,6 +89,39 @@ final class ReadOperation {
         sameAsLikely = new ArrayList<>();
         notAsked = context.otherReaders(route);
         hintIsBeingRead = false;
+        hints = HintAnswers.NOT_NEEDED;
+        failures = 0;
+        if (context.isBehind(route, key)) {
+            int thisRound = round;
+            context.searchHints(route, key, true, context.remainingMillis(deadline) / 2, found -> {
+                if (thisRound == round && addHints(found)) {
+                    askOwners();
+                }
+            });
+        } else {
+            askOwners();
+        }
+    }
+
+    /** False if there is no room for their values: then this get has ended. */
+    private boolean addHints(HintAnswers found) {
+        hints = found;
+        for (Reply reply : found.replies().values()) {
+            if (reply instanceof Reply.State hint) {
+                if (!hold(hint.state())) {
+                    return false;
+                }
+                try {
+                    decision.addUncounted(hint.state());
+                } catch (DotConflictException e) { // both fallbacks keep their own, and the first one's is shown
+                    context.telemetry.count(Telemetry.Counter.DOT_CONFLICT);
+                }
+            }
+        }
+        return true;
+    }
+
+    private void askOwners() {
         if (!route.readers().contains(context.self())) {
             ask(context.settings.readQuorum(), 0);
             if (context.hints.keepsAnyOf(route.view().ring().partitionOf(key))) {
@@ -90,6 +129,9 @@ final class ReadOperation {
             }
         } else if (!askBesideOwn()) {
             return;
+        }
+        if (!hints.isComplete()) {
+            askMore(notAsked.size());
         }
         if (!finishIfEnough() && timer == null) {
             long untilDeadline = context.clock.monotonic().millisUntil(deadline);
@@ -248,7 +290,9 @@ final class ReadOperation {
     }
 
     private void askOneMore() {
+        failures++;
         askMore(1);
+        finishIfEnough();
     }
 
     private void askMore(int count) {
@@ -276,11 +320,10 @@ final class ReadOperation {
     }
 
     private boolean finishIfEnough() {
-        if (!answered && !hintIsBeingRead && decision.isEnough()) {
+        if (!answered && !hintIsBeingRead && decision.isEnough() && !isWitnessAwaited()) {
             answered = true;
             context.versioning.observe(decision.merged().known());
-            then.accept(new ReadOutcome.Answer(
-                    decision.merged().at(context.clock.wall().millis())));
+            then.accept(outcome());
             repair();
             if (!heldBytes.isEmpty()) {
                 stop();
@@ -289,6 +332,21 @@ final class ReadOperation {
             }
         }
         return answered;
+    }
+
+    private boolean isWitnessAwaited() {
+        return !hints.isConclusiveWith(decision.owners())
+                && decision.answers() + failures
+                        < route.readers().stream()
+                                .filter(route.view()::isReachable)
+                                .count();
+    }
+
+    private ReadOutcome outcome() {
+        KeyState seen = decision.merged().at(context.clock.wall().millis());
+        return hints.isConclusiveWith(decision.owners()) || !seen.values().isEmpty()
+                ? new ReadOutcome.Answer(seen)
+                : new ReadOutcome.QuorumNotMet(decision.answers(), hints.ownersRequired());
     }
 
     /** Takes room for a value. False if other gets hold too much: then this get has ended. */
@@ -320,7 +378,10 @@ final class ReadOperation {
             timer = null;
         }
         context.ringWaiters.forget(restart);
-        if (!answered) {
+        if (!answered && decision.isEnough() && !hints.isComplete()) {
+            answered = true;
+            then.accept(outcome());
+        } else if (!answered) {
             answered = true;
             then.accept(new ReadOutcome.QuorumNotMet(decision.answers(), context.settings.readQuorum()));
         }
@@ -339,6 +400,10 @@ final class ReadOperation {
         }
         int timeout = context.remainingMillis(deadline);
         for (GetDecision.Repair repair : decision.repairs(context.horizon.limits())) {
+            if (!route.view().disk(repair.owner()).takesWrites()
+                    && repair.state().valueBytes() > 0) {
+                continue; // the owner has no room for the value
+            }
             context.telemetry.count(Telemetry.Counter.READ_REPAIR);
             if (repair.owner().equals(context.self())) {
                 repairOwn(repair.state());

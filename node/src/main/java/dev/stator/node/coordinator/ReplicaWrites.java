@@ -191,19 +191,8 @@ final class ReplicaWrites {
         RequestId id = context.calls.open(store, ask, reply -> replied(store, reply));
         sent.put(id, store);
         boolean isHandoff = !route.readers().contains(context.self());
-        deliver(store, new Request.Write(id, route.fence(), key, context.remainingMillis(deadline), toSend, isHandoff));
-    }
-
-    /**
-     * The target may be this node itself: during its own move it keeps a key as an owner of one set, and as a hint for
-     * the other.
-     */
-    private void deliver(StoreId store, Request.ToReplica request) {
-        if (store.equals(context.self())) {
-            context.ownReplica.accept(request, reply -> context.calls.reply(store, reply));
-        } else {
-            context.network.send(store, request);
-        }
+        int timeout = context.remainingMillis(deadline);
+        context.send(store, new Request.Write(id, route.fence(), key, timeout, toSend, isHandoff));
     }
 
     private void askToStandIn(StoreId owner) {
@@ -219,7 +208,7 @@ final class ReplicaWrites {
         if (fallback != null) {
             RequestId id = context.calls.open(fallback, reply -> repliedFor(owner, fallback, reply));
             sent.put(id, fallback);
-            deliver(fallback, new Request.Hint(id, route.fence(), key, context.remainingMillis(deadline), state));
+            context.send(fallback, new Request.Hint(id, route.fence(), key, context.remainingMillis(deadline), state));
         }
     }
 

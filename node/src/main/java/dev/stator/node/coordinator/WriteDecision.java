@@ -21,14 +21,14 @@ sealed interface WriteDecision {
     /** This write is here already. Its state is sent again, without a new dot (PROTOCOL rule 12). */
     record SameWrite(CausalContext ack) implements WriteDecision {}
 
-    /** Another owner knows this write, and the own record does not: its state is fetched first (PROTOCOL rule 12). */
+    /** Another node knows this write, and the own record does not: its state is fetched first (PROTOCOL rule 12). */
     record FetchSameWrite() implements WriteDecision {}
 
     record NothingToDelete(int asked) implements WriteDecision {}
 
     record ConditionFailed() implements WriteDecision {}
 
-    /** Fewer than R answers: the condition cannot be checked (PROTOCOL rule 18). */
+    /** Too few answers: the condition cannot be checked (PROTOCOL rules 18 and 36). */
     record ConditionUnchecked(int answers) implements WriteDecision {}
 
     record TooManySiblings(int siblings, long bytes) implements WriteDecision {}
@@ -104,7 +104,7 @@ sealed interface WriteDecision {
         if (early.isPresent()) {
             return early.get();
         }
-        if (write.isDeleteUnseen() && asked.isEnough() && all.isAbsent()) {
+        if (write.isDeleteUnseen() && asked.isConclusive() && asked.isEnough() && all.isAbsent()) {
             return new NothingToDelete(asked.answered() + (ownCounts ? 1 : 0));
         }
         KeyState seen = asked.ownBefore().orElse(own);
@@ -158,10 +158,16 @@ sealed interface WriteDecision {
         if (asked.ownerThatKnows(write.identity()).isPresent()) {
             return Optional.of(new FetchSameWrite());
         }
+        if (asked.fallbackThatKnows(write.identity()).isPresent()) {
+            return Optional.of(new FetchSameWrite());
+        }
         if (!write.condition().isNone()) {
             int answers = asked.answered() + (ownCounts ? 1 : 0);
             if (answers < readQuorum) {
                 return Optional.of(new ConditionUnchecked(answers));
+            }
+            if (!asked.isConclusive()) { // full owners are no witnesses
+                return Optional.of(new ConditionUnchecked(Math.min(answers, readQuorum - 1)));
             }
             if (!holds(write.condition(), all.at(now).values())) {
                 return Optional.of(new ConditionFailed());

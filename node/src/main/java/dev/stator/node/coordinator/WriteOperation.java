@@ -19,9 +19,7 @@ import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import dev.stator.ring.StoreId;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>ASKING: with fewer than W nodes in reach the write is rejected. A write without a context, or with a condition,
- *       asks other owners what they know. If they are slow, a put continues with the answers that it has, since it is
- *       never refused for missing reads.
+ *       asks other nodes what they know ({@link Asking}). A put is never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
  *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
  *       the client still waits ({@link Presence}).
@@ -65,17 +62,15 @@ final class WriteOperation {
     private final OperationContext context;
     private final ClientWrite write;
     private final Key key;
-    private final Clock.Ticks started;
     private final Clock.Ticks deadline;
     private final Attempt attempt;
     private final Presence presence;
     private final Ending ending;
     private final Runnable restart = this::start;
-    private final Map<RequestId, StoreId> asking = new LinkedHashMap<>(4);
 
     private Phase phase = Phase.ASKING;
     private AskDecision asked = new AskDecision(0);
-    private List<StoreId> notAsked = List.of();
+    private Runnable stopAsking = () -> {};
     private KeyState fetched = KeyState.EMPTY;
     private Timers.Timer timer = Timers.Timer.NONE;
     private @Nullable ReplicaWrites spread;
@@ -89,7 +84,6 @@ final class WriteOperation {
         this.context = context;
         this.write = write;
         this.key = write.key();
-        this.started = context.clock.monotonic();
         this.attempt = attempt;
         this.presence = new Presence(requester, context.telemetry);
         this.deadline = attempt.deadline();
@@ -125,7 +119,8 @@ final class WriteOperation {
         phase = Phase.ASKING;
         asked = new AskDecision(AskDecision.othersToAsk(context.settings, write, attempt, isOwner));
         fetched = KeyState.EMPTY;
-        if (asked.isEnough()) {
+        boolean needsHints = context.isBehind(route, key) && AskDecision.readsFirst(context.settings, write, attempt);
+        if (asked.isEnough() && !needsHints) {
             takeKey(route);
         } else if (attempt.askFirst()) {
             wait(remaining(), () -> {});
@@ -148,50 +143,24 @@ final class WriteOperation {
     }
 
     private void askOthers(Route route) {
-        notAsked = context.otherReaders(route);
-        ask(route, asked.wanted());
-        wait(Math.min(context.hedgeMillis(), untilStartBy() / 2), () -> {
-            context.telemetry.count(Telemetry.Counter.HEDGE);
-            ask(route, notAsked.size());
-            long half = untilStartBy() / 2; // after that time the key is not taken
-            boolean isPlain = write.condition().isNone(); // a condition needs its answers
-            long patience = context.patienceMillis(context.route(key).view(), asking.values());
-            wait(isPlain ? Math.min(half, patience) : half, () -> takeKey(route));
+        Asking asking = new Asking(context, route, write, attempt, asked, new Asking.Driver() {
+            @Override
+            public void after(long millis, Runnable then) {
+                WriteOperation.this.wait(millis, then);
+            }
+
+            @Override
+            public void asked() {
+                takeKey(route);
+            }
+
+            @Override
+            public void stale() {
+                awaitNewerRing(route);
+            }
         });
-    }
-
-    private long untilStartBy() {
-        return Math.max(0, context.clock.monotonic().millisUntil(attempt.startBy()));
-    }
-
-    private void ask(Route route, int count) {
-        int now = Math.min(count, notAsked.size());
-        List<StoreId> targets = notAsked.subList(0, now);
-        notAsked = notAsked.subList(now, notAsked.size());
-        for (StoreId target : targets) {
-            RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> answered(route, target, reply));
-            asking.put(id, target);
-            context.network.send(target, new Request.Ask(id, route.fence(), key, remaining()));
-        }
-    }
-
-    private void answered(Route route, StoreId from, Reply reply) {
-        asking.remove(reply.id());
-        if (phase != Phase.ASKING) {
-            return;
-        }
-        if (reply instanceof Reply.State state) {
-            context.latency.add(context.clock.monotonic().nanosSince(started));
-            asked.add(from, state.state());
-        } else if (reply.isStale()) {
-            awaitNewerRing(route);
-            return;
-        } else {
-            ask(route, 1);
-        }
-        if (asked.isEnough() || asking.isEmpty() && notAsked.isEmpty()) {
-            takeKey(route);
-        }
+        stopAsking = asking::stop;
+        asking.start();
     }
 
     private void takeKey(Route route) {
@@ -268,7 +237,7 @@ final class WriteOperation {
             context.telemetry.count(Telemetry.Counter.SAME_WRITE);
             keep(route, record, record.state().merge(fetched), same.ack(), isWhole);
         } else if (decision instanceof WriteDecision.FetchSameWrite) {
-            fetch(route, asked.ownerThatKnows(write.identity()).orElseThrow());
+            fetch(route);
         } else {
             end(WriteDecision.refusal(decision, context.settings.readQuorum()), null);
         }
@@ -326,7 +295,9 @@ final class WriteOperation {
         records.takeWhole(key, taker(route, true));
     }
 
-    private void fetch(Route route, StoreId from) {
+    private void fetch(Route route) {
+        Optional<StoreId> owner = asked.ownerThatKnows(write.identity());
+        StoreId from = owner.or(() -> asked.fallbackThatKnows(write.identity())).orElseThrow();
         RequestId id = context.calls.open(from, Calls.Ask.READ, reply -> {
             if (phase != Phase.TAKING) {
                 return;
@@ -346,19 +317,24 @@ final class WriteOperation {
                 end(context.indeterminate(0), null); // the write is somewhere out of reach
             }
         });
-        asking.put(id, from);
+        stopAsking = () -> context.calls.forget(id);
         mayBeApplied = true;
-        context.network.send(from, new Request.Read(id, route.fence(), key, remaining(), 0));
+        context.send(
+                from,
+                owner.isPresent()
+                        ? new Request.Read(id, route.fence(), key, remaining(), 0)
+                        : new Request.ReadHint(id, route.fence(), key, remaining(), true));
     }
 
     /** The timer that ends the write at its deadline runs since the key was taken. */
     private ReplicaWrites spread(Route route, Made of) {
-        forgetAsked();
+        stopAsking.run();
         phase = Phase.SPREADING;
         mayBeApplied = true;
         ReplicaWrites next = new ReplicaWrites(context, route, key, deadline, new ReplicaWrites.Ending() {
             @Override
             public void kept(KeyState state, int owners, int hinted) {
+                emptyHints(route, state);
                 end(written(state, of.ack(), owners, hinted), null);
             }
 
@@ -376,6 +352,16 @@ final class WriteOperation {
         });
         spread = next;
         return next;
+    }
+
+    /** Hints with a deleted value would take their space until the owners have room. */
+    private void emptyHints(Route route, KeyState state) {
+        if (write.isDelete()) {
+            for (StoreId holder : asked.hintHolders()) {
+                context.send(
+                        holder, new Request.Hint(context.calls.unanswered(), route.fence(), key, remaining(), state));
+            }
+        }
     }
 
     private WriteOutcome written(KeyState state, CausalContext ack, int owners, int hinted) {
@@ -408,15 +394,8 @@ final class WriteOperation {
         return context.remainingMillis(deadline);
     }
 
-    private void forgetAsked() {
-        for (RequestId id : asking.keySet()) {
-            context.calls.forget(id);
-        }
-        asking.clear();
-    }
-
     private void forget() {
-        forgetAsked();
+        stopAsking.run();
         timer.cancel();
         if (spread != null) {
             spread.stop();

@@ -60,10 +60,11 @@ final class KeyListResource {
         if (outcome instanceof KeysOutcome.Page page) {
             Optional<String> cursor = page.next().map(next -> cursor(next, hash(query.prefix(), query.segment())));
             Body lines = KeyLines.body(page.keys(), query.withValues(), cursor);
-            return new Answer(200)
+            Answer answer = new Answer(200)
                     .header("content-type", Headers.JSON_LINES)
-                    .header(Headers.PAGE_BYTES, Integer.toString(lines.length())) // a proxy may change Content-Length
-                    .body(lines);
+                    .header(Headers.PAGE_BYTES, Integer.toString(lines.length())); // a proxy may change Content-Length
+            page.incomplete().ifPresent(why -> answer.header(Headers.INCOMPLETE, why.replaceAll("[^ -~]", "?")));
+            return answer.body(lines);
         } else if (outcome instanceof ReadOutcome.QuorumNotMet notMet) {
             return KeyResource.quorumNotMet(notMet).answer();
         } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {

@@ -220,7 +220,10 @@ sealed interface Target {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** The parameters of a query, as bytes in ISO 8859-1. Refuses any that is not known, and a repeated one. */
+    /**
+     * The parameters of a query, as bytes in ISO 8859-1. Refuses any that is not known, and a repeated one. Libraries
+     * write {@code name=} for a parameter without a value, so that counts as absent.
+     */
     private static Map<String, String> parameters(String query, String... known) throws Refused {
         Map<String, String> parameters = new HashMap<>();
         for (String pair : query.split("&", -1)) {
@@ -235,6 +238,11 @@ sealed interface Target {
             byte[] decoded = percentDecoded(pair.replace('+', ' '), equals < 0 ? pair.length() : equals + 1, "query");
             if (parameters.put(name, new String(decoded, StandardCharsets.ISO_8859_1)) != null) {
                 throw Refused.badRequest("the query parameter '" + name + "' is given more than once");
+            }
+        }
+        for (String pair : query.split("&", -1)) {
+            if (pair.endsWith("=")) {
+                parameters.remove(pair.substring(0, pair.length() - 1));
             }
         }
         return parameters;

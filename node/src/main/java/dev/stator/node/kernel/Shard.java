@@ -6,6 +6,7 @@ import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.coordinator.Coordinator;
 import dev.stator.node.coordinator.CoordinatorSettings;
 import dev.stator.node.coordinator.PeerPaces;
+import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.Handoff;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.link.Links;
@@ -15,6 +16,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.Message;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.ReadOutcome;
@@ -46,6 +48,7 @@ import dev.stator.ring.RingState;
 import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -73,6 +76,7 @@ public final class Shard {
     private final Coordinator coordinator;
     private final Replica replica;
     private final HintBook hints;
+    private final FullOwners fullOwners;
     private final Handoff handoff;
     private final AntiEntropy antiEntropy;
     private final Transfers transfers;
@@ -99,6 +103,13 @@ public final class Shard {
         Records records = new Records(ports.storage(), Table.RECORDS, ports.telemetry(), config.cacheBytes(), leaves);
         Horizon horizon = new Horizon(ports.clock(), config.lifetimes().tombstoneMillis());
         this.hints = new HintBook(ports, config.index(), config.count(), settings.partitions(), config.hintBytesMax());
+        boolean isSloppy = settings.quorum() == StoreSettings.QuorumMode.SLOPPY;
+        int overlap = Math.min(settings.readQuorum(), settings.askQuorum());
+        this.fullOwners = new FullOwners(
+                new FullOwners.Settings(config.index(), config.count(), overlap, isSloppy),
+                ports,
+                calls,
+                this::serveOwn);
         this.coordinator = new Coordinator(
                 new CoordinatorSettings(
                         config.self(),
@@ -108,11 +119,12 @@ public final class Shard {
                         config.maxSiblings(),
                         config.siblingBytesMax(),
                         config.operationsMax(),
-                        settings.quorum() == StoreSettings.QuorumMode.SLOPPY,
+                        isSloppy,
                         keepsLastOnly),
                 ports,
                 records,
                 hints,
+                fullOwners,
                 versioning,
                 horizon,
                 calls,
@@ -161,7 +173,7 @@ public final class Shard {
                 calls,
                 new MovingRecords(settings.partitions(), records, replica, antiEntropy, calls),
                 replica::resume);
-        this.listing = new Listing(ports, calls, settings.partitions(), settings.readQuorum());
+        this.listing = new Listing(ports, calls, fullOwners, settings.partitions(), settings.readQuorum());
         this.links = new Links(
                 new Links.Settings(
                         settings.clusterId(),
@@ -195,8 +207,22 @@ public final class Shard {
         return links;
     }
 
-    private void serveOwn(Request.ToReplica request, Consumer<Reply> answer) {
-        replica.serve(request, answer);
+    private void serveOwn(Message question, Consumer<Reply> answer) {
+        if (question instanceof KeysRequest keys) {
+            serveKeys(keys, answer);
+        } else {
+            replica.serve((Request.ToReplica) question, answer);
+        }
+    }
+
+    /** Most fallbacks keep no hint of a partition, and need no scan to say so. */
+    private void serveKeys(KeysRequest question, Consumer<Reply> answer) {
+        boolean isNoneCounted = hints.isCounted() && !hints.isAnyCounted(question.partition());
+        if (question.isForHints() && question.count() == 1 && isNoneCounted) {
+            answer.accept(new Reply.Keys(question.id(), List.of(), Optional.empty()));
+        } else {
+            listing.serve(question, answer);
+        }
     }
 
     private boolean isEntering(int partition) {
@@ -221,6 +247,7 @@ public final class Shard {
     public void start(PaceReport report, LongConsumer drained, Transfers.Permits permits) {
         paceReport = report;
         hints.start();
+        fullOwners.start();
         handoff.start(drained);
         transfers.start(permits);
         ports.timers().nextPeriod(PACE_EVERY_MILLIS, this::reviewPaces);
@@ -292,6 +319,7 @@ public final class Shard {
             hints.seal(isLeaving);
             isSealed &= isLeaving;
         }
+        fullOwners.viewChanged(next);
         transfers.viewChanged(next);
         replica.viewChanged(next);
         coordinator.viewChanged(next);
@@ -390,7 +418,7 @@ public final class Shard {
         } else if (question instanceof TreeRequest tree) {
             antiEntropy.serve(tree, answer);
         } else if (question instanceof KeysRequest keys) {
-            listing.serve(keys, answer);
+            serveKeys(keys, answer);
         } else {
             throw new IllegalStateException("no such question: " + question);
         }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Questions wait in line, and one short scan runs at a time. The background budget pays for each.
  *   <li>A question is answered after some scans or {@value #ANSWER_MILLIS_MAX} ms, even if few records matched: {@link
  *       KeysAnswer}.
- *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered.
+ *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered. Any node
+ *       answers a question for hints.
  * </ol>
  *
  * One loop.
@@ -77,7 +78,7 @@ final class KeyServer {
         if (request.count() > ring.partitions() - request.partition()) {
             return Reply.Reason.NOT_OWNER;
         }
-        Reply.Reason reason = view.reasonAgainstReading(request);
+        Reply.Reason reason = request.isForHints() ? view.reasonAgainst(request) : view.reasonAgainstReading(request);
         boolean isSameRing = request.fence().epoch() == ring.epoch().number();
         return reason != null || isSameRing || request.count() == 1 ? reason : Reply.Reason.STALE_EPOCH;
     }
@@ -136,7 +137,9 @@ final class KeyServer {
             next();
         };
 
-        if (request.prefix().isPresent()) {
+        if (request.isForHints()) {
+            storage.scan(Table.HINTS, span, answer.reached(), SCAN, scanned);
+        } else if (request.prefix().isPresent()) {
             storage.scanPrefix(span, request.prefix().get(), answer.reached(), SCAN, scanned);
         } else {
             int entries = Math.min(SCAN.entriesMax(), answer.recordsMissing());

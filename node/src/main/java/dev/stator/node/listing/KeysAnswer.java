@@ -4,6 +4,7 @@ import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Mark;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ final class KeysAnswer {
         for (Storage.Entry entry : page.entries()) {
             boolean isWanted = request.prefix().isEmpty()
                     || entry.key().startsWith(request.prefix().get());
-            if (isWanted && !isAdded(entry)) {
+            if (isWanted && !isWithOwners(entry) && !isAdded(entry)) {
                 return true;
             }
             reached = entry.key();
@@ -63,6 +64,13 @@ final class KeysAnswer {
         }
         isAtEnd = page.isLast();
         return isAtEnd || scanned >= SCANNED_MAX;
+    }
+
+    /** W owners hold what a BEST_EFFORT hint says. */
+    private static boolean isWithOwners(Storage.Entry entry) {
+        return entry.record() instanceof Storage.Lookup.Found found
+                && found.record().mark() instanceof Mark.Hint hint
+                && !hint.isCounted();
     }
 
     /** False if the answer ends before this record. */

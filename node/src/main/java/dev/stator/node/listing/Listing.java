@@ -1,5 +1,6 @@
 package dev.stator.node.listing;
 
+import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
@@ -35,12 +36,12 @@ public final class Listing {
      * @param partitions of the store
      * @param readQuorum R
      */
-    public Listing(Ports ports, Calls calls, int partitions, int readQuorum) {
+    public Listing(Ports ports, Calls calls, FullOwners fullOwners, int partitions, int readQuorum) {
         this.ports = ports;
         this.partitions = partitions;
         this.readQuorum = readQuorum;
         this.server = new KeyServer(ports.storage(), ports.clock(), ports.pace());
-        this.context = new StretchOperation.ListingContext(ports, calls, server, readQuorum);
+        this.context = new StretchOperation.ListingContext(ports, calls, server, fullOwners, readQuorum);
     }
 
     public void viewChanged(ClusterView next) {
@@ -48,7 +49,7 @@ public final class Listing {
         server.viewChanged(next);
     }
 
-    /** Answers another owner. */
+    /** Answers a question for records or hints. */
     public void serve(KeysRequest request, Consumer<Reply> answer) {
         server.serve(request, answer);
     }

@@ -45,6 +45,7 @@ final class PageOperation {
     private Runnable freed = () -> {};
     private KeysOutcome failure = new ReadOutcome.Unavailable(WriteOutcome.Why.OVERLOADED);
     private KeysQuery.Place place;
+    private Optional<String> incomplete = Optional.empty();
     private long bytes;
     private long heldBytes;
     private boolean isEnded;
@@ -105,6 +106,7 @@ final class PageOperation {
     }
 
     private void addOrEnd(Stretch.Known stretch) {
+        incomplete = incomplete.or(stretch::incomplete);
         boolean isAdded = add(stretch);
         if (!isAdded
                 || place.partition() == endPartition
@@ -157,7 +159,7 @@ final class PageOperation {
         isEnded = true;
         deadline.cancel();
         Optional<KeysQuery.Place> next = place.partition() == endPartition ? Optional.empty() : Optional.of(place);
-        then.accept(hasMoved() ? new KeysOutcome.Page(keys, next) : failure);
+        then.accept(hasMoved() ? new KeysOutcome.Page(keys, next, incomplete) : failure);
         ports.values().give(heldBytes);
         freed.run();
     }

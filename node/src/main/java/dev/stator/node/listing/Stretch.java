@@ -31,8 +31,14 @@ public sealed interface Stretch {
      * @param keys those that have a value, in the order of positions and keys
      * @param upTo the key up to which these are all; empty if they reach the end of the stretch
      * @param end the partition behind the stretch
+     * @param incomplete why acknowledged keys may be missing
      */
-    record Known(List<Reply.KeyRecord> keys, Optional<Key> upTo, int end) implements Stretch {}
+    record Known(List<Reply.KeyRecord> keys, Optional<Key> upTo, int end, Optional<String> incomplete)
+            implements Stretch {
+        Known incomplete(String reason) {
+            return new Known(keys, upTo, end, Optional.of(reason));
+        }
+    }
 
     record Unknown(KeysOutcome why) implements Stretch {}
 

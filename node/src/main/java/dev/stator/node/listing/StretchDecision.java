@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +22,7 @@ final class StretchDecision {
     private final int required;
     private final int end;
     private final Map<StoreId, Reply.Keys> answers = new LinkedHashMap<>();
+    private final List<Reply.Keys> hints = new ArrayList<>(0);
 
     /**
      * @param required R
@@ -35,6 +37,15 @@ final class StretchDecision {
         answers.put(owner, answer);
     }
 
+    /** A fallback's hints are part of the result, but never count towards R (PROTOCOL rule 36). */
+    void addHints(Reply.Keys answer) {
+        hints.add(answer);
+    }
+
+    Set<StoreId> owners() {
+        return answers.keySet();
+    }
+
     boolean isEnough() {
         return answers.size() >= required;
     }
@@ -45,11 +56,12 @@ final class StretchDecision {
 
     /** @param now in milliseconds since 1970: values that have expired are not listed */
     Stretch.Known merged(long now) {
-        Optional<Key> upTo = answers.values().stream()
-                .flatMap(answer -> answer.upTo().stream())
-                .min(Storage.SCAN_ORDER);
+        List<Reply.Keys> all = new ArrayList<>(answers.values());
+        all.addAll(hints);
+        Optional<Key> upTo =
+                all.stream().flatMap(answer -> answer.upTo().stream()).min(Storage.SCAN_ORDER);
         Map<Key, KeyState> merged = new TreeMap<>(Storage.SCAN_ORDER);
-        for (Reply.Keys answer : answers.values()) {
+        for (Reply.Keys answer : all) {
             for (Reply.KeyRecord record : answer.records()) {
                 if (upTo.isPresent() && Storage.SCAN_ORDER.compare(record.key(), upTo.get()) > 0) {
                     break;
@@ -64,7 +76,7 @@ final class StretchDecision {
                 keys.add(new Reply.KeyRecord(key, seen));
             }
         });
-        return new Stretch.Known(keys, upTo, end);
+        return new Stretch.Known(keys, upTo, end, Optional.empty());
     }
 
     /** If two owners disagree about one version, the first one's state is listed: other keys are not affected. */

@@ -1,5 +1,7 @@
 package dev.stator.node.listing;
 
+import dev.stator.node.handoff.FullOwners;
+import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.ReadOutcome;
@@ -10,6 +12,7 @@ import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
 import dev.stator.ring.StoreId;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The stretch has the next partitions that the same owners have. In a small cluster, these are all.
+ *   <li>If owners have been full, the stretch is one partition, and its fallbacks are asked for their hints first. If
+ *       one of them is silent, all owners are asked. A stretch without conclusive answers says so (PROTOCOL rule 36).
  *   <li>This node comes first if it is an owner, then the nearest others. One more is asked after each refusal, and all
  *       others after {@value #HEDGE_MILLIS} ms.
  *   <li>A question for all owners goes to each reachable one at once, and waits until each has answered or failed.
@@ -36,10 +43,11 @@ import org.jspecify.annotations.Nullable;
  * One loop.
  */
 final class StretchOperation {
-    record ListingContext(Ports ports, Calls calls, KeyServer server, int readQuorum) {}
+    record ListingContext(Ports ports, Calls calls, KeyServer server, FullOwners fullOwners, int readQuorum) {}
 
     private static final long HEDGE_MILLIS = 500;
     private static final int PARTITIONS_MAX = 4096;
+    private static final int NAMES_MAX = 5;
 
     private final ListingContext context;
     private final ClusterView view;
@@ -50,6 +58,7 @@ final class StretchOperation {
     private StretchDecision decision;
     private List<StoreId> notAsked = List.of();
     private final Set<StoreId> ended = new HashSet<>(); // the owners that have answered or failed
+    private HintAnswers hints = HintAnswers.NOT_NEEDED;
     private boolean wantsAllValues;
     private boolean isAnyOlder;
     private int unanswered;
@@ -60,7 +69,8 @@ final class StretchOperation {
         this.context = context;
         this.view = view;
         this.placement = view.ring().placement(question.from().partition());
-        this.end = endOfStretch(view.ring(), question.from().partition(), question.end());
+        int first = question.from().partition();
+        this.end = endOfStretch(view.ring(), first, context.fullOwners().mayAnyBeBehind() ? first + 1 : question.end());
         this.question = question;
         this.then = then;
         this.decision = new StretchDecision(context.readQuorum(), end);
@@ -79,17 +89,34 @@ final class StretchOperation {
     }
 
     void start() {
+        context.fullOwners()
+                .search(
+                        view,
+                        question.from().partition(),
+                        KeysRequest.WAIT_MILLIS,
+                        id -> request(id, question.withValues()).forHints(),
+                        this::askOwners);
+    }
+
+    private void askOwners(HintAnswers found) {
         round++;
         unanswered = 0;
         ended.clear();
         decision = new StretchDecision(context.readQuorum(), end);
+        hints = found;
+        for (Reply reply : found.replies().values()) {
+            if (reply instanceof Reply.Keys keys) {
+                decision.addHints(keys);
+            }
+        }
         notAsked = new ArrayList<>();
         if (placement.readers().contains(view.self())) {
             notAsked.add(view.self());
         }
         notAsked.addAll(view.othersByReach(placement.readers(), context.ports().network()::roundTripMillis));
         hedge = context.ports().timers().after(HEDGE_MILLIS, () -> ask(notAsked.size()));
-        ask(question.asksAllOwners() ? Math.max(context.readQuorum(), reachableOwners()) : context.readQuorum());
+        boolean asksAll = question.asksAllOwners() || !hints.isComplete();
+        ask(asksAll ? Math.max(context.readQuorum(), reachableOwners()) : context.readQuorum());
     }
 
     private int reachableOwners() {
@@ -113,7 +140,16 @@ final class StretchOperation {
                 replied(owner, reply);
             }
         });
-        KeysRequest request = new KeysRequest(
+        KeysRequest request = request(id, withValues);
+        if (owner.equals(view.self())) {
+            context.server().serve(request, reply -> context.calls().reply(owner, reply));
+        } else {
+            context.ports().network().send(owner, request);
+        }
+    }
+
+    private KeysRequest request(RequestId id, boolean withValues) {
+        return new KeysRequest(
                 id,
                 view.fence(placement),
                 question.from().partition(),
@@ -122,11 +158,6 @@ final class StretchOperation {
                 question.prefix(),
                 question.recordsMax(),
                 withValues);
-        if (owner.equals(view.self())) {
-            context.server().serve(request, reply -> context.calls().reply(owner, reply));
-        } else {
-            context.ports().network().send(owner, request);
-        }
     }
 
     private void replied(StoreId owner, Optional<Reply> reply) {
@@ -141,7 +172,8 @@ final class StretchOperation {
                 return; // the operation has ended in that call
             }
         }
-        if (decision.isEnough() && !(question.asksAllOwners() && isAnyReachableOwnerAwaited())) {
+        boolean isConclusive = hints.isConclusiveWith(decision.owners());
+        if (decision.isEnough() && !((question.asksAllOwners() || !isConclusive) && isAnyReachableOwnerAwaited())) {
             Stretch.Known merged =
                     decision.merged(context.ports().clock().wall().millis());
             if (question.withValues() && !wantsAllValues && !isWhole(merged)) {
@@ -149,7 +181,7 @@ final class StretchOperation {
                 wantsAllValues = true;
                 start();
             } else {
-                end(merged);
+                end(isConclusive ? merged : merged.incomplete(doubt()));
             }
         } else if (unanswered == 0) {
             end(new Stretch.Unknown(failure()));
@@ -162,6 +194,25 @@ final class StretchOperation {
 
     private static boolean isWhole(Stretch.Known merged) {
         return merged.keys().stream().allMatch(key -> key.state().isWhole());
+    }
+
+    private String doubt() {
+        Stream<StoreId> full = placement.readers().stream().filter(Predicate.not(hints.witnesses()::contains));
+        Stream<StoreId> silent = Stream.concat(
+                hints.silent().stream(),
+                placement.readers().stream().filter(Predicate.not(decision.owners()::contains)));
+        return "keys may be missing: nodes that had no disk space may lack writes (" + names(full)
+                + "), and nodes that may store those writes did not answer (" + names(silent)
+                + "); start or upgrade the nodes that did not answer, free disk space, and list again";
+    }
+
+    private String names(Stream<StoreId> stores) {
+        List<String> names = stores.distinct()
+                .map(store -> view.ring().member(store).map(Member::name).orElse(store.toString()))
+                .toList();
+        return names.size() <= NAMES_MAX
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_MAX)) + " and " + (names.size() - NAMES_MAX) + " more";
     }
 
     private KeysOutcome failure() {

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param prefix of the wanted keys; empty for all keys
  * @param recordsMax how many records the answer may have
  * @param withValues whether the records have the bytes of their values
+ * @param isForHints whether a fallback is asked for its COUNTED hints, and not an owner (PROTOCOL rule 36)
  */
 public record KeysRequest(
         RequestId id,
@@ -20,7 +21,8 @@ public record KeysRequest(
         Optional<Key> after,
         Optional<Key> prefix,
         int recordsMax,
-        boolean withValues)
+        boolean withValues,
+        boolean isForHints)
         implements PartitionRequest {
     /** How long the asking node waits for an answer. */
     public static final int WAIT_MILLIS = 2_000;
@@ -29,5 +31,23 @@ public record KeysRequest(
         if (recordsMax < 1 || recordsMax > Reply.Page.RECORDS_MAX) {
             throw new IllegalArgumentException("an answer of up to " + recordsMax + " records");
         }
+    }
+
+    /** A question to an owner. */
+    public KeysRequest(
+            RequestId id,
+            Fence fence,
+            int partition,
+            int count,
+            Optional<Key> after,
+            Optional<Key> prefix,
+            int recordsMax,
+            boolean withValues) {
+        this(id, fence, partition, count, after, prefix, recordsMax, withValues, false);
+    }
+
+    /** The same question to a fallback. */
+    public KeysRequest forHints() {
+        return new KeysRequest(id, fence, partition, count, after, prefix, recordsMax, withValues, true);
     }
 }

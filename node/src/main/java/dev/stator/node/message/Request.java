@@ -25,6 +25,8 @@ public sealed interface Request extends Message {
             return new Read(read.id, read.fence, read.key, left, read.digest);
         } else if (this instanceof Ask ask) {
             return new Ask(ask.id, ask.fence, ask.key, left);
+        } else if (this instanceof ReadHint read) {
+            return new ReadHint(read.id, read.fence, read.key, left, read.withValues);
         } else if (this instanceof Write write) {
             return new Write(write.id, write.fence, write.key, left, write.state, write.isSynced);
         } else if (this instanceof Hint hint) {
@@ -57,6 +59,9 @@ public sealed interface Request extends Message {
 
     /** "What do you know?" (PROTOCOL §1). Answered by {@link Reply.State} without bytes. */
     record Ask(RequestId id, Fence fence, Key key, int timeoutMillis) implements ToReplica {}
+
+    /** "Which hint do you keep?" (PROTOCOL rule 36). Answered by {@link Reply.State}. */
+    record ReadHint(RequestId id, Fence fence, Key key, int timeoutMillis, boolean withValues) implements ToReplica {}
 
     /**
      * "Merge this and keep it." The whole state after a put, without bytes that the receiver should have. Answered by

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A write is merged under the taken key, and acknowledged once durable. Missing bytes are asked for, and bytes
  *       that do not match their hash are refused. A write that changes nothing also waits for an fsync (PROTOCOL rule
  *       9).
- *   <li>A hint is merged in the same way, into the {@link HintBook}, while that has room.
+ *   <li>A hint is merged in the same way, into the {@link HintBook}, while that has room. It is read from there.
  *   <li>A late write is dropped. While too many bytes wait for the disk, further writes are refused as BUSY.
  *   <li>A full disk takes only tombstones and merges that shrink, and continues to serve reads.
  * </ol>
@@ -146,6 +146,8 @@ public final class Replica {
             }
         } else if (request instanceof Request.Hint hint) {
             keep(hint, placement, answer);
+        } else if (request instanceof Request.ReadHint read) {
+            readHint(read, answer);
         } else if (!placement.readers().contains(self)) {
             refuse(request, Reply.Reason.NOT_OWNER, answer);
         } else if (request instanceof Request.Read read) {
@@ -192,6 +194,12 @@ public final class Replica {
         records.readMetadata(
                 request.key(),
                 answering(request, answer, state -> new Reply.State(request.id(), state.withoutBytes())));
+    }
+
+    private void readHint(Request.ReadHint request, Consumer<Reply> answer) {
+        Function<KeyState, Reply> reply =
+                state -> new Reply.State(request.id(), request.withValues() ? state : state.withoutBytes());
+        hints.records().read(request.key(), answering(request, answer, reply));
     }
 
     private RecordReader answering(Request.ToReplica request, Consumer<Reply> answer, Function<KeyState, Reply> reply) {

@@ -170,7 +170,7 @@ final class InboundSession extends ByteToMessageDecoder {
         Message message;
         try {
             message = MessageCodec.read(type, body);
-        } catch (RuntimeException e) { // the checksum was right: another version or a bug encoded the message
+        } catch (RuntimeException e) { // the checksum was right: a later release or a bug encoded the message
             wire.count(WireEvent.MALFORMED);
             if (wire.oncePerPeer().isNew(from.from().toString(), "malformed " + type)) {
                 LOG.warn("message not understood store={} type={} why=\"{}\"", from.from(), type, e.getMessage());

@@ -36,7 +36,7 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 3;
+    static final int LEVEL = 4;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -46,6 +46,7 @@ public final class MessageCodec {
     private static final int FORWARD = 19;
     private static final int HINT = 20;
     private static final int CONFIRM = 21;
+    private static final int READ_HINT = 22;
     private static final int COMPARE_LEAVES = 24;
     private static final int COMPARE_KEYS = 25;
     private static final int COMPARE_TOMBSTONES = 26;
@@ -67,6 +68,7 @@ public final class MessageCodec {
     private static final int OBJECTIONS = 42;
     private static final int PAGE = 43;
     private static final int KEYS = 44;
+    private static final int HINTED_KEYS_REQUEST = 47; // all numbers below the replies are taken
     private static final int ANNOUNCE = 48;
     private static final int PULL = 49;
     private static final int PUSH = 50;
@@ -78,6 +80,7 @@ public final class MessageCodec {
             Map.entry(Request.Forward.class, FORWARD),
             Map.entry(Request.Hint.class, HINT),
             Map.entry(Request.Confirm.class, CONFIRM),
+            Map.entry(Request.ReadHint.class, READ_HINT),
             Map.entry(Reply.Kept.class, KEPT),
             Map.entry(Reply.State.class, STATE),
             Map.entry(Reply.Same.class, SAME),
@@ -127,6 +130,8 @@ public final class MessageCodec {
             return LINKED_TOMBSTONES;
         } else if (hasArc(message)) {
             return KEYS_OF_ARC;
+        } else if (message instanceof KeysRequest keys && keys.isForHints()) {
+            return HINTED_KEYS_REQUEST;
         }
         Integer type = TYPES.getOrDefault(message.getClass(), GossipCodec.TYPES.get(message.getClass()));
         if (type == null) {
@@ -137,6 +142,9 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
+        if (message instanceof Request.ReadHint || message instanceof KeysRequest keys && keys.isForHints()) {
+            return 4;
+        }
         if (message instanceof TreeRequest.CompareParts || hasArc(message)) {
             return 3;
         }
@@ -187,6 +195,8 @@ public final class MessageCodec {
             sink.sized(request.key().bytes());
             if (request instanceof Request.Read read) {
                 sink.int64(read.digest());
+            } else if (request instanceof Request.ReadHint read) {
+                sink.flag(read.withValues());
             } else if (request instanceof Request.Write write) {
                 sink.flag(write.isSynced());
                 StateCodec.write(write.state(), sink);
@@ -249,7 +259,7 @@ public final class MessageCodec {
     /** @throws MalformedBytesException for a type or bytes that {@link #write} does not produce */
     static Message read(int type, ByteSource source) {
         try {
-            Message message = type < STATE
+            Message message = type < STATE || type == HINTED_KEYS_REQUEST
                     ? readRequest(type, source)
                     : type < ANNOUNCE
                             ? readReply(type, source)
@@ -263,6 +273,10 @@ public final class MessageCodec {
 
     private static Message readRequest(int type, ByteSource source) {
         RequestId id = readId(source);
+        if (type == HINTED_KEYS_REQUEST) {
+            return PageCodec.readKeysRequest(id, readFence(source), TreeCodec.readPartition(source), source)
+                    .forHints();
+        }
         if (type >= LINKED_TOMBSTONES && type <= KEYS_OF_ARC) {
             Fence fence = readFence(source);
             int partition = TreeCodec.readPartition(source);
@@ -290,6 +304,7 @@ public final class MessageCodec {
         return switch (type) {
             case READ -> new Request.Read(id, fence, key, timeoutMillis, source.int64());
             case ASK -> new Request.Ask(id, fence, key, timeoutMillis);
+            case READ_HINT -> new Request.ReadHint(id, fence, key, timeoutMillis, source.flag());
             case WRITE -> {
                 boolean isSynced = source.int8() != 0;
                 yield new Request.Write(id, fence, key, timeoutMillis, StateCodec.read(source), isSynced);

@@ -68,6 +68,30 @@ class KeyListTest extends BothVersions {
     }
 
     @Test
+    void emptyParametersCountAsAbsent() throws Exception {
+        HttpResponse<String> list = send("GET", "/v1/keys?prefix=&after=&limit=&values=&segment=&allReplicas=");
+
+        assertThat(list.statusCode()).isEqualTo(200);
+        assertThat(doors.gateway().queries())
+                .containsExactly(new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, false));
+        assertThat(Target.of("/v1/ring?owners=")).isEqualTo(Target.of("/v1/ring"));
+        assertThat(Target.of("/v1/keys/cart?version=")).isEqualTo(Target.of("/v1/keys/cart"));
+        assertThat(Target.of("/v1/keys?key=a=&version=")).isEqualTo(Target.of("/v1/keys?key=a="));
+    }
+
+    @Test
+    void pageThatMayLackKeysSaysWhy() throws Exception {
+        doors.gateway().lists(new KeysOutcome.Page(List.of(), Optional.empty(), Optional.of("n\u00e9\n is full")));
+        assertThat(send("GET", "/v1/keys").headers().allValues("stator-incomplete"))
+                .containsExactly("n?? is full");
+
+        doors.gateway().lists(lastPage());
+
+        assertThat(send("GET", "/v1/keys").headers().allValues("stator-incomplete"))
+                .isEmpty();
+    }
+
+    @Test
     void lineBreaksOfUnicodeAreEscaped() throws Exception {
         String name = "a\u2028\u2029\u0085b";
         doors.gateway().lists(lastPage(key(Key.of(name), ScriptedGateway.holding("milk", "text/plain"))));
@@ -162,7 +186,7 @@ class KeyListTest extends BothVersions {
     @CsvSource({
         "limit=0, limit must be a positive number",
         "limit=-1, limit must be a positive number",
-        "limit=, limit must be a positive number",
+        "values, values must be true or false",
         "limit=ten, limit must be a positive number",
         "limit=1&limit=2, given more than once",
         "values=yes, values must be true or false",
@@ -172,7 +196,8 @@ class KeyListTest extends BothVersions {
         "segment=0/999999999, so a list has at most as many segments",
         "allReplicas=yes, allReplicas must be true or false",
         "=a, unknown query parameter",
-        "after=, the cursor is truncated",
+        "after=A, after: the cursor",
+        "key=&version=, a key has 1 to",
         "after=x%21, the cursor is not base64url",
         "start=a, unknown query parameter 'start'"
     })

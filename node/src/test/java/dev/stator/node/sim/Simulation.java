@@ -82,6 +82,7 @@ public final class Simulation {
             history.add(new HintDeletions(history, cluster, purges));
             history.add(new KnownVersions(history, registry, purges));
             history.add(new AckedWrites(history, cluster, purges));
+            history.add(new HiddenWrites(history, swarm, registry, purges));
             history.add(new OneVersion(history, cluster));
             history.add(new RecentWrites(history, cluster));
             history.add(new Conditions(history, registry, cluster));

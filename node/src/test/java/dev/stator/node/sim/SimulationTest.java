@@ -48,6 +48,8 @@ class SimulationTest {
             "DISK_FULL",
             "refused for full disks",
             "checked a write while disks were full",
+            "checked a write for full owners",
+            "sent ReadHint",
             "PURGED",
             "PRUNED",
             "HINT_WEAK",

@@ -104,6 +104,7 @@ final class FrameSamples {
     private void replicas() {
         add(new Request.Read(ID, FENCE, KEY, 400, -401));
         add(new Request.Ask(ID, FENCE, KEY, 400));
+        add(new Request.ReadHint(ID, FENCE, KEY, 400, true));
         add(new Request.Write(ID, FENCE, KEY, 400, STATE, true));
         add(new Request.Hint(ID, FENCE, KEY, 400, STATE));
         add(new Reply.State(ID, STATE.withoutBytes()));
@@ -150,6 +151,7 @@ final class FrameSamples {
         addEach(PurgeStep.values(), step -> new TreeRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
         add(new PageRequest(ID, FENCE, 400, Optional.empty()));
         add(new KeysRequest(ID, FENCE, 400, 401, Optional.of(KEY), Optional.of(OTHER_KEY), 402, true));
+        add("hints", new KeysRequest(ID, FENCE, 400, 1, Optional.of(KEY), Optional.empty(), 402, true).forHints());
         add(new Reply.Leaves(ID, Map.of(41, SUM)));
         add(new Reply.Differences(ID, List.of(KEY), Optional.of(OTHER_KEY)));
         add(new Reply.Objections(ID, 400, List.of(KEY, OTHER_KEY)));

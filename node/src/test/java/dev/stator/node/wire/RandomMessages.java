@@ -57,6 +57,7 @@ public final class RandomMessages {
         List<Supplier<Message>> kinds = List.of(
                 () -> new Request.Read(id(), fence(), key(), millis(), random.nextLong()),
                 () -> new Request.Ask(id(), fence(), key(), millis()),
+                () -> new Request.ReadHint(id(), fence(), key(), millis(), random.nextBoolean()),
                 () -> new Request.Write(id(), fence(), key(), millis(), state(), random.nextBoolean()),
                 () -> new Request.Forward(
                         id(),
@@ -92,6 +93,7 @@ public final class RandomMessages {
                         random.nextBoolean() ? Optional.empty() : Optional.of(key()),
                         random.nextBoolean() ? Optional.empty() : Optional.of(key()),
                         1 + random.nextInt(1000),
+                        random.nextBoolean(),
                         random.nextBoolean()),
                 () -> new Reply.Keys(
                         id(),

@@ -40,6 +40,9 @@ final class ReadMutants {
                             "then.accept(new ReadOutcome.QuorumNotMet(decision.answers(),"
                                     + " context.settings.readQuorum()));",
                             "then.accept(new ReadOutcome.Answer(decision.merged()));"),
+            breaking("rule 36: full owners are no witnesses", "hints for full owners are not asked for")
+                    .foundBy(1)
+                    .in("handoff/FullOwners", "isAnyFull = settings.isSloppy()", "isAnyFull = next == null"),
             breaking("§2: answers are merged", "read shows the last answer only")
                     .foundBy(3)
                     .in(

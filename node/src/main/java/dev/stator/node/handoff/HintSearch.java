@@ -1,0 +1,142 @@
+package dev.stator.node.handoff;
+
+import dev.stator.node.message.Message;
+import dev.stator.node.message.Reply;
+import dev.stator.node.message.RequestId;
+import dev.stator.node.port.Calls;
+import dev.stator.node.port.Network;
+import dev.stator.node.port.Timers;
+import dev.stator.node.view.ClusterView;
+import dev.stator.ring.Placement;
+import dev.stator.ring.PreferenceList;
+import dev.stator.ring.StoreId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Puts one question to the fallbacks of a partition (PROTOCOL rule 36):
+ *
+ * <ol>
+ *   <li>All fallbacks in reach are asked at once.
+ *   <li>The search ends when all have answered, or when its time is over.
+ *   <li>From {@value #PATIENCE_MILLIS} ms on it also ends if the owners in reach can make up for the silent fallbacks.
+ * </ol>
+ *
+ * Owners are asked afterwards, never at the same time: a hint could reach an owner after its answer, and be gone before
+ * the fallback's. One loop.
+ */
+final class HintSearch {
+    /** @param ownShard answers the questions to this node */
+    record Context(
+            Network network, Timers timers, Calls calls, BiConsumer<Message, Consumer<Reply>> ownShard, int overlap) {}
+
+    private static final long PATIENCE_MILLIS = 200;
+
+    /** Hints go to the first fallbacks with room. So many of the first are asked, and so many with ample room. */
+    private static final int FALLBACKS_MAX = 16;
+
+    private final Context context;
+    private final ClusterView view;
+    private final Placement placement;
+    private final List<StoreId> fallbacks;
+    private final Set<StoreId> witnesses;
+    private final Consumer<HintAnswers> then;
+    private final Map<RequestId, StoreId> awaited = new LinkedHashMap<>();
+    private final Map<StoreId, Reply> replies = new LinkedHashMap<>();
+    private Timers.Timer timer = Timers.Timer.NONE;
+    private boolean isPatienceOver;
+    private boolean isEnded;
+
+    HintSearch(Context context, ClusterView view, int partition, Set<StoreId> witnesses, Consumer<HintAnswers> then) {
+        this.context = context;
+        this.view = view;
+        this.placement = view.ring().placement(partition);
+        this.fallbacks = fallbacks(view, partition);
+        this.witnesses = witnesses;
+        this.then = then;
+    }
+
+    /** Both nodes of a move may keep hints, also the one that reads ask. */
+    private static List<StoreId> fallbacks(ClusterView view, int partition) {
+        List<StoreId> fallbacks = new ArrayList<>();
+        int withRoom = 0;
+        for (StoreId store : PreferenceList.of(view.ring(), partition).fallbacks()) {
+            if (fallbacks.size() < FALLBACKS_MAX || view.hasAmpleRoom(store)) {
+                fallbacks.add(store);
+            }
+            if (view.hasAmpleRoom(store) && ++withRoom == FALLBACKS_MAX) {
+                break;
+            }
+        }
+        view.ring().placement(partition).move().ifPresent(move -> {
+            for (StoreId store : List.of(move.from(), move.to())) {
+                if (!fallbacks.contains(store) && !view.ring().removed().contains(store)) {
+                    fallbacks.add(store);
+                }
+            }
+        });
+        return fallbacks;
+    }
+
+    void start(long waitMillis, Function<RequestId, Message> question) {
+        for (StoreId store : fallbacks) {
+            if (view.isReachable(store)) {
+                awaited.put(context.calls().open(store, reply -> replied(store, reply)), store);
+            }
+        }
+        long patience = Math.min(PATIENCE_MILLIS, waitMillis);
+        timer = context.timers().after(patience, () -> {
+            isPatienceOver = true;
+            timer = context.timers().after(waitMillis - patience, this::end);
+            endIfEnough();
+        });
+        new LinkedHashMap<>(awaited).forEach((id, store) -> { // this node may answer inside the call
+            if (store.equals(view.self())) {
+                context.ownShard()
+                        .accept(question.apply(id), reply -> context.calls().reply(store, reply));
+            } else {
+                context.network().send(store, question.apply(id));
+            }
+        });
+        endIfEnough();
+    }
+
+    private void replied(StoreId from, Reply reply) {
+        awaited.remove(reply.id());
+        if (reply instanceof Reply.State || reply instanceof Reply.Keys) {
+            replies.put(from, reply);
+        }
+        endIfEnough();
+    }
+
+    private void endIfEnough() {
+        if (awaited.isEmpty() || isPatienceOver && answers().isConclusiveWith(ownersInReach())) {
+            end();
+        }
+    }
+
+    private List<StoreId> ownersInReach() {
+        return placement.readers().stream().filter(view::isReachable).toList();
+    }
+
+    private HintAnswers answers() {
+        List<StoreId> silent =
+                fallbacks.stream().filter(store -> !replies.containsKey(store)).toList();
+        return new HintAnswers(replies, silent, witnesses, context.overlap());
+    }
+
+    private void end() {
+        if (!isEnded) {
+            isEnded = true;
+            timer.cancel();
+            awaited.keySet().forEach(context.calls()::forget);
+            then.accept(answers());
+        }
+    }
+}
