@@ -100,6 +100,10 @@ final class DeleteCommand extends Subcommand {
             throw new Failure(Keys.counted(report.failed()) + " failed, the first: "
                     + report.mistakes().get(0));
         }
+        if (work.incomplete().isPresent()) {
+            throw new Failure("the deletion may be incomplete, so run it again later: "
+                    + work.incomplete().get());
+        }
         return 0;
     }
 

@@ -53,7 +53,12 @@ final class ExportCommand extends Subcommand {
             KeyPages pages = new KeyPages(client, prefix, true);
             if (target.isEmpty()) {
                 KeysCommand.print(pages, KeyPages.Format.EXPORT, terminal());
+                if (pages.incomplete().isPresent()) {
+                    throw new Failure(
+                            "the export is incomplete: " + pages.incomplete().get());
+                }
             } else {
+                pages.requireComplete(); // the file must not replace a whole export
                 long count = write(pages, target.get());
                 terminal().endProgress();
                 terminal().out().println(Keys.counted(count) + " in " + target.get());

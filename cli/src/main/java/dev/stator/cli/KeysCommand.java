@@ -37,7 +37,9 @@ final class KeysCommand extends Subcommand {
     public Integer call() throws Exception {
         Keys.requireReadable("--prefix", prefix);
         try (StatorClient client = StoreOption.open(store.patient(store.config().withoutRing()))) {
-            print(new KeyPages(client, prefix, false), json ? KeyPages.Format.JSON : KeyPages.Format.NAMES, terminal());
+            KeyPages pages = new KeyPages(client, prefix, false);
+            print(pages, json ? KeyPages.Format.JSON : KeyPages.Format.NAMES, terminal());
+            pages.incomplete().ifPresent(terminal()::warn);
             return 0;
         }
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -80,6 +81,32 @@ class BulkCommandsTest {
         Called.with(store.called("export", "-f", directory + "/none/x"))
                 .isError(Main.FAILED)
                 .says("/none/x");
+    }
+
+    @Test
+    void listThatMayLackKeysIsNoSuccessOfAnExportOrADeletion() throws IOException {
+        keys.with("a/1", "1").with("a/2", "2").with("a/3", "3");
+        Path file = Files.writeString(directory.resolve("all.jsonl"), "earlier");
+        store.servedBy(exchange -> {
+            if (!String.valueOf(exchange.getRequestURI().getRawQuery()).contains("after=")) {
+                exchange.getResponseHeaders().add("Stator-Incomplete", "keys may be missing: n1 is full");
+            }
+            keys.handle(exchange);
+        });
+
+        Called list = Called.with(store.called("keys"));
+        Called printed = Called.with(store.called("export"));
+        Called saved = Called.with(store.called("export", "-f", file.toString()));
+        Called deleted = Called.with(store.called("delete", "--prefix", "a/", "--yes"));
+
+        assertThat(list.exit()).isZero();
+        assertThat(list.out().lines()).hasSize(3);
+        assertThat(List.of(list, printed, saved, deleted))
+                .allMatch(called -> called.err().contains("keys may be missing: n1 is full"));
+        assertThat(List.of(printed, saved, deleted)).allMatch(called -> called.exit() == Main.FAILED);
+        assertThat(printed.out()).hasLineCount(3).contains("exportStart").doesNotContain("exportKeys");
+        assertThat(file).hasContent("earlier");
+        assertThat(keys.values()).isEmpty();
     }
 
     @Test

@@ -117,7 +117,8 @@ public final class BlockingClient {
 
     /**
      * Lists keys in the order of the ring, page by page. Keys that are written or deleted meanwhile may be missing or
-     * not. The iterator throws a {@link ListingException} if no node can give the next page.
+     * not. The iterator throws a {@link ListingException} if no node can give the next page, and after the last
+     * key if a node has said that full disks may hide further keys.
      *
      * @param withValues whether to fetch the versions of each key
      */

@@ -14,6 +14,7 @@ final class KeyIterator implements Iterator<ListedKey> {
     private final boolean withValues;
     private final Deque<ListedKey> page = new ArrayDeque<>();
     private Optional<String> cursor = Optional.empty();
+    private Optional<String> incomplete = Optional.empty();
     private boolean isLast;
 
     KeyIterator(BlockingClient client, Optional<Key> prefix, boolean withValues) {
@@ -29,6 +30,10 @@ final class KeyIterator implements Iterator<ListedKey> {
             page.addAll(next.keys());
             cursor = next.cursor();
             isLast = cursor.isEmpty();
+            incomplete = incomplete.or(next::incomplete);
+        }
+        if (page.isEmpty() && incomplete.isPresent()) { // at the end, so that the caller gets all keys that were found
+            throw new ListingException(incomplete.get());
         }
         return !page.isEmpty();
     }

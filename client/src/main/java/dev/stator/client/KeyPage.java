@@ -14,8 +14,9 @@ import java.util.Optional;
  * One page of {@code GET /v1/keys}.
  *
  * @param cursor of the next page; empty at the end
+ * @param incomplete the node's reason why the page may lack keys
  */
-record KeyPage(List<ListedKey> keys, Optional<String> cursor) {
+record KeyPage(List<ListedKey> keys, Optional<String> cursor, Optional<String> incomplete) {
     static String path(Optional<Key> prefix, boolean withValues, Optional<String> cursor) {
         return "/v1/keys?values=" + withValues
                 + prefix.map(key -> "&prefix=" + KeyPath.encoded(key)).orElse("")
@@ -49,7 +50,8 @@ record KeyPage(List<ListedKey> keys, Optional<String> cursor) {
         } catch (IOException | DateTimeException | IllegalArgumentException e) {
             throw new ListingException("the keys cannot be read: " + e.getMessage());
         }
-        return new KeyPage(keys, cursor);
+        String incomplete = answer.header("stator-incomplete");
+        return new KeyPage(keys, cursor, incomplete.isEmpty() ? Optional.empty() : Optional.of(incomplete));
     }
 
     private static ListedKey key(JsonNode line) throws IOException {

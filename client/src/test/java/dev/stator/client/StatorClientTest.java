@@ -116,6 +116,23 @@ class StatorClientTest {
     }
 
     @Test
+    void listThatMayLackKeysFailsAfterItsLastKey() throws Exception {
+        FakeNode node = node((exchange, asked) -> {
+            String page = "{\"key\":\"a\",\"size\":4,\"lastModified\":\"2026-01-01T00:00:00Z\",\"siblings\":1}\n";
+            if (!String.valueOf(exchange.getRequestURI().getRawQuery()).contains("after=")) {
+                exchange.getResponseHeaders().add("Stator-Incomplete", "keys may be missing");
+                page = "{\"after\":\"c0\"}\n";
+            }
+            FakeNode.send(exchange, 200, "application/x-ndjson", page);
+        });
+
+        Iterator<ListedKey> keys = client(node).keys("");
+
+        assertThat(keys.next().key()).isEqualTo(Key.of("a"));
+        assertThatThrownBy(keys::hasNext).isInstanceOf(ListingException.class).hasMessage("keys may be missing");
+    }
+
+    @Test
     void missingKeyIsAnAnswerWithAContext() throws Exception {
         FakeNode node = node(FakeNode.problem(404, "{\"title\":\"not found\",\"deleted\":true}"));
 

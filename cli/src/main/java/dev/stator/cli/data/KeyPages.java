@@ -42,6 +42,8 @@ public final class KeyPages {
     private String after;
     private long limit = LIMIT_DEFAULT;
     private boolean isEnd;
+    private boolean mustBeComplete;
+    private Optional<String> incomplete = Optional.empty();
     private Optional<CompletableFuture<StatorClient.Fetched>> ahead;
 
     /** @param prefix of the wanted keys; empty for all */
@@ -84,7 +86,8 @@ public final class KeyPages {
     }
 
     /**
-     * Writes a line for each key, a page at a time, and returns their number.
+     * Writes a line for each key, a page at a time, and returns their number. An export that may lack keys gets no mark
+     * of its end, so that an import warns of it.
      *
      * @param show gets a line to show, now and then
      */
@@ -100,12 +103,23 @@ public final class KeyPages {
             while (lines.size() > held) {
                 String line = lines.remove();
                 count++;
-                out.write((format.of(line, count, lines.isEmpty()) + "\n").getBytes(StandardCharsets.UTF_8));
+                boolean isLast = lines.isEmpty() && incomplete.isEmpty();
+                out.write((format.of(line, count, isLast) + "\n").getBytes(StandardCharsets.UTF_8));
             }
             out.flush(); // the next page may take a while
             progress.show(count, Optional.empty());
         }
         return count;
+    }
+
+    /** From now on a page that may lack keys fails the list. */
+    public void requireComplete() {
+        mustBeComplete = true;
+    }
+
+    /** Returns the first reason why the pages that were taken may lack keys. */
+    public Optional<String> incomplete() {
+        return incomplete;
     }
 
     /** Returns whether the last page has been taken. */
@@ -142,6 +156,10 @@ public final class KeyPages {
         }
         Optional<String> doubt =
                 Optional.of(Shown.all(answer.header("Stator-Incomplete"))).filter(reason -> !reason.isEmpty());
+        if (mustBeComplete && doubt.isPresent()) {
+            throw new ListingFailed(doubt.get());
+        }
+        incomplete = incomplete.or(() -> doubt);
         byte[] body = answer.body();
         int lines = 0;
         int last = 0;

@@ -12,6 +12,7 @@ public final class PrefixDelete {
     private final StatorClient client;
     private final String prefix;
     private final Consumer<String> show;
+    private Optional<String> incomplete = Optional.empty();
 
     /** @param show gets a line to show, now and then */
     public PrefixDelete(StatorClient client, String prefix, Consumer<String> show) {
@@ -49,6 +50,12 @@ public final class PrefixDelete {
                 progress.show(batch.count(), Optional.of(Math.min(1, batch.count() / (double) expected)));
             }
         }
+        incomplete = pages.incomplete();
         return batch.end();
+    }
+
+    /** Returns why {@link #run} may have missed keys. */
+    public Optional<String> incomplete() {
+        return incomplete;
     }
 }
