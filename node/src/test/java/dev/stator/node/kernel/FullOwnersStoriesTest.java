@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An owner that cannot store a key's writes is no witness that the key is absent (PROTOCOL rule 36, FAILURES 140). */
+/** An owner that cannot store a key's writes is no witness that the key is absent (PROTOCOL rule 36, FAILURES 160). */
 class FullOwnersStoriesTest {
     private static final List<String> ALL = List.of("A", "B", "C", "D", "E", "F");
     private static final KeysQuery KEYS = new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, true);

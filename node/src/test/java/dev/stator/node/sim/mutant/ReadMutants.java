@@ -41,7 +41,7 @@ final class ReadMutants {
                                     + " context.settings.readQuorum()));",
                             "then.accept(new ReadOutcome.Answer(decision.merged()));"),
             breaking("rule 36: full owners are no witnesses", "hints for full owners are not asked for")
-                    .foundBy(1)
+                    .foundBy(337)
                     .in("handoff/FullOwners", "isAnyFull = settings.isSloppy()", "isAnyFull = next == null"),
             breaking("§2: answers are merged", "read shows the last answer only")
                     .foundBy(3)
