@@ -63,12 +63,12 @@ class MistakenDeleteTest {
         scene.backup("--name", "good");
         scene.keys.lose(key -> key.equals("key/3"));
         scene.keys.refuse("key/3");
-        scene.restore().isError(1);
+        scene.restore("--prefix", "key/3").isError(1);
         scene.keys.refuseNothing();
 
         scene.backup("--name", "later", "--keep", "1").warns("spares the backup good: a restore of it began");
 
-        scene.restore().isError(1).says("has not ended", "add --name good");
+        scene.restore("--prefix", "key/3").isError(1).says("has not ended", "add --name good");
         assertThat(scene.restore("--name", "good").out()).endsWith("1 key written, 19 unchanged\n");
         assertThat(scene.restore().out()).startsWith("restoring later");
         scene.backup("--name", "last", "--keep", "1");

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 /**
  * Reads a backup, and writes its keys to a store or only checks them:
@@ -45,7 +46,6 @@ public final class Restore {
     private final Order order;
     private final Messages messages;
     private final List<Part> parts;
-    private final ProgressLine progress;
     private final Lock turn = new ReentrantLock(true);
     private final AtomicLong keysRead = new AtomicLong();
     private final AtomicLong keysWanted = new AtomicLong();
@@ -58,7 +58,6 @@ public final class Restore {
         this.order = order;
         this.messages = messages;
         this.parts = order.share().of(manifest.parts());
-        this.progress = new ProgressLine(messages::progress);
     }
 
     /** @throws IOException if the destination has no such backup, or the backup cannot be restored */
@@ -124,13 +123,13 @@ public final class Restore {
 
     /** Begins to write the keys. It returns when all are under way, or the import has stopped. */
     public void writeTo(Import store, Target target) throws IOException, InterruptedException {
-        RestoreMarker.begin(folder, RestoreMarker.name(target.clusterId(), order), target.name());
+        RestoreMarker.begin(folder, target, order);
         read(store::isStopped, file -> store.add(file, KEYS_PER_TURN));
     }
 
     /** Records that the store has all keys, so that the backup is no longer needed for this restore. */
     public void end(Target target) {
-        RestoreMarker.end(folder, RestoreMarker.name(target.clusterId(), order));
+        RestoreMarker.end(folder, target, order);
     }
 
     /** Reads all keys. */
@@ -157,13 +156,15 @@ public final class Restore {
 
     private void read(BooleanSupplier isStopped, Turn keys) throws IOException, InterruptedException {
         long total = Math.max(1, Manifest.sum(parts, Part::keys));
+        ProgressLine line = new ProgressLine(messages::progress);
+        LongConsumer progress = all -> line.show(all, Optional.of(all / (double) total));
         Parallel.forEach(parts, PARTS_AT_ONCE, part -> {
             if (isStopped.getAsBoolean()) {
                 return;
             }
             try (FileChannel channel = open(part)) {
                 part.requireIn(channel);
-                read(channel, part, isStopped, keys, total);
+                read(channel, part, isStopped, keys, progress);
             } catch (DamagedFile e) {
                 if (!order.skipsDamaged() || Thread.currentThread().isInterrupted()) {
                     throw damage(folder, String.valueOf(e.getMessage()), true);
@@ -182,7 +183,7 @@ public final class Restore {
         }
     }
 
-    private void read(FileChannel channel, Part part, BooleanSupplier isStopped, Turn keys, long total)
+    private void read(FileChannel channel, Part part, BooleanSupplier isStopped, Turn keys, LongConsumer progress)
             throws IOException, InterruptedException {
         long count;
         try (ExportFile file =
@@ -198,8 +199,7 @@ public final class Restore {
                 } finally {
                     turn.unlock();
                 }
-                long all = keysRead.addAndGet(file.keysRead() - before);
-                progress.show(all, Optional.of(all / (double) total));
+                progress.accept(keysRead.addAndGet(file.keysRead() - before));
             }
             count = file.keysRead();
             keysWanted.addAndGet(file.keysWanted());

@@ -32,7 +32,7 @@ record RestoreMarker(String file, Instant began) {
                 .toList();
     }
 
-    static String name(String clusterId, Restore.Order order) {
+    private static String name(String clusterId, Restore.Order order) {
         return startOfNames(clusterId) + hash(order.share() + " " + order.prefix()) + BEGUN;
     }
 
@@ -41,7 +41,8 @@ record RestoreMarker(String file, Instant began) {
     }
 
     /** Writes the marker, if the destination permits that. */
-    static void begin(BackupFolder folder, String file, String store) {
+    static void begin(BackupFolder folder, Target target, Restore.Order order) {
+        String file = name(target.clusterId(), order);
         try {
             Destination.FileInfo earlier = folder.files().get(file);
             if (earlier != null && in(Map.of(file, earlier), Instant.now()).isEmpty()) {
@@ -49,17 +50,26 @@ record RestoreMarker(String file, Instant began) {
             } else if (earlier != null) {
                 return;
             }
-            folder.writeText(file, "A restore into the store " + store + " has begun, and has not ended.");
+            folder.writeText(file, "A restore into the store " + target.name() + " has begun, and has not ended.");
         } catch (IOException e) {
             // A restore needs no permission to write. It prints the command that repeats it in any case.
         }
     }
 
-    /** Deletes the marker, or cancels it with a second file where the destination permits no deletion. */
-    static void end(BackupFolder folder, String file) {
+    /**
+     * Deletes the marker, or cancels it with a second file where the destination permits no deletion. A restore of all
+     * keys also ends the earlier ones of some keys.
+     */
+    static void end(BackupFolder folder, Target target, Restore.Order order) {
+        boolean isOfAllKeys = order.prefix().isEmpty() && order.share().equals(Share.ALL);
         try {
-            if (folder.files().containsKey(file) && !folder.tryDelete(file)) {
-                folder.writeText(endOf(file), "The restore has ended.");
+            for (RestoreMarker marker : in(folder.files(), Instant.now())) {
+                boolean hasEnded = isOfAllKeys
+                        ? marker.isInto(target.clusterId())
+                        : marker.file.equals(name(target.clusterId(), order));
+                if (hasEnded && !folder.tryDelete(marker.file)) {
+                    folder.writeText(endOf(marker.file), "The restore has ended.");
+                }
             }
         } catch (IOException e) {
             // The marker expires.
