@@ -22,7 +22,7 @@ final class TunnelProxy implements AutoCloseable {
         var unused = threads.submit(() -> {
             while (true) {
                 Socket client = listener.accept();
-                var served = threads.submit(() -> serve(client));
+                var unusedTunnel = threads.submit(() -> serve(client));
             }
         });
     }
