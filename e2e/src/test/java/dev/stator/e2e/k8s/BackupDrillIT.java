@@ -133,7 +133,7 @@ class BackupDrillIT {
         JsonNode ready = Store.condition(kubectl.json("kvs/cart"), "Ready");
         assertThat(ready.path("status").asText()).isEqualTo("False");
         assertThat(ready.path("reason").asText()).isEqualTo("RestoreFailed");
-        assertThat(ready.path("message").asText()).contains(part);
+        assertThat(ready.path("message").asText()).contains(part).doesNotContain("--share");
 
         bucket.repair(folder, part);
         kubectl.run("delete", "job/cart-restore");

@@ -25,6 +25,10 @@ record JobPod(Pod pod, Optional<Instant> hostLostAt) {
     private static final String INDEX = "batch.kubernetes.io/job-completion-index";
     private static final String ERROR = "stator: ";
     private static final String WARNING = "stator: warning: ";
+
+    /** A failed restore ends with the command that repeats it. In a Job that is the operator's task. */
+    private static final String ADVICE = "; this command repeats or continues the restore: .*";
+
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
     boolean isRunning() {
@@ -126,7 +130,7 @@ record JobPod(Pod pod, Optional<Instant> hostLostAt) {
         return lines.stream()
                 .filter(line -> line.startsWith(ERROR) && !line.startsWith(WARNING))
                 .reduce((earlier, later) -> later)
-                .map(line -> line.substring(ERROR.length()))
+                .map(line -> line.substring(ERROR.length()).replaceFirst(ADVICE, ""))
                 .orElse("a pod exited with status " + end.getExitCode() + ", " + text(end.getReason(), last));
     }
 

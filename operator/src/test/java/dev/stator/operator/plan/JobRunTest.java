@@ -26,6 +26,14 @@ class JobRunTest {
     }
 
     @Test
+    void causeLacksTheCommandThatAUserWouldRepeat() {
+        String log = "stator: a part is short; this command repeats or continues the restore: stator restore --name a";
+
+        assertThat(failure(run("{}", ended("exitCode: 1, message: '" + log + "'")), 1))
+                .contains("a part is short");
+    }
+
+    @Test
     void podThatSaysNothingIsExplainedByKubernetes() {
         assertThat(failure(run("{}", ended("exitCode: 137, reason: OOMKilled")), 1))
                 .contains("a pod exited with status 137, OOMKilled");
