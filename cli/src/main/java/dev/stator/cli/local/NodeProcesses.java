@@ -3,6 +3,7 @@ package dev.stator.cli.local;
 import dev.stator.operator.admin.NodeAdmin;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
+import dev.stator.operator.api.Rebalance;
 import dev.stator.ring.change.RebalanceSettings;
 import java.io.File;
 import java.io.IOException;
@@ -104,9 +105,10 @@ final class NodeProcesses {
         LocalTls tls = new LocalTls(directory, next.getMetadata().getName(), identity.clusterId(), Instant.now());
         tls.prepare(List.copyOf(all));
         LocalLinks.announce(directory, identity, names(next));
+        Rebalance rebalance = next.getSpec().rebalance();
         Documents.write(
                 directory.tls().resolve(RebalanceSettings.FILE_NAME),
-                next.getSpec().rebalance().settings().text());
+                new RebalanceSettings(rebalance.maxConcurrentTransfers(), rebalance.targetP99Millis()).text());
         Map<String, Long> nodeKeys = options.nodeKeys();
         for (String node : all) {
             String config = NodeProperties.of(next, identity, node, directory, tls, shards, nodeKeys);

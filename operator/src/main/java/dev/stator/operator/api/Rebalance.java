@@ -1,7 +1,6 @@
 package dev.stator.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.stator.ring.change.RebalanceSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -19,7 +18,7 @@ public record Rebalance(
                 "Each node transfers at most this many partitions at a time, 1 to 1000. A higher number"
                         + " moves data faster, and slows requests. A change restarts no node.")
         @Min(1)
-        @Max(RebalanceSettings.TRANSFERS_MAX)
+        @Max(1000)
         @Default("2")
         int maxConcurrentTransfers,
 
@@ -28,13 +27,8 @@ public record Rebalance(
                         + " requests exceeds this many milliseconds, or exceeds its usual value by this many percent."
                         + " A change restarts no node.")
         @Min(1)
-        @Max(RebalanceSettings.TARGET_MILLIS_MAX)
+        @Max(10_000)
         @Default("50")
         int targetP99Millis) {
     static final Rebalance DEFAULT = new Rebalance(RebalanceMode.Automatic, 2, 50);
-
-    /** Returns the part that running nodes read. */
-    public RebalanceSettings settings() {
-        return new RebalanceSettings(maxConcurrentTransfers, targetP99Millis);
-    }
 }

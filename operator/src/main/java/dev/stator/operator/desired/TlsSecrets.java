@@ -1,6 +1,7 @@
 package dev.stator.operator.desired;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.api.Rebalance;
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.CertificateAuthority;
 import dev.stator.operator.certificate.CertificateAuthority.Purpose;
@@ -211,9 +212,10 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
 
         /** A paused store keeps its settings, although its certificates are renewed. */
         private String rebalanceSettings() {
+            Rebalance wanted = store.getSpec().rebalance();
             return parse(existing.get(Names.of(store).internode()), text -> text.apply(RebalanceSettings.FILE_NAME))
                     .filter(before -> store.getSpec().paused() && !before.isEmpty())
-                    .orElse(store.getSpec().rebalance().settings().text());
+                    .orElse(new RebalanceSettings(wanted.maxConcurrentTransfers(), wanted.targetP99Millis()).text());
         }
 
         /**
