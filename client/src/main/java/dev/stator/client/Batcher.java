@@ -43,7 +43,7 @@ final class Batcher {
     private static final int SINGLES_AT_ONCE = 16;
     private static final int OPERATION_BYTES_MAX = BYTES_MAX / 4;
 
-    /** A queue fails after this many timeouts in turn. Otherwise a dead store would cost one for each of its batches. */
+    /** A queue fails after this many timeouts in turn. Otherwise a dead store would cost one for each batch. */
     private static final int FAILURES_IN_TURN_MAX = 3;
 
     /** How long a node gets single requests after it has refused a batch. It may be upgraded meanwhile. */
