@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps keys in memory behind the parts of the HTTP API that bulk commands use. A context is the number of the last
- * write that it covers, and that of a put also has the number of that put. A page has two keys, and the store has four partitions.
+ * write that it covers, and that of a put also has the number of that put. A page has two keys, and the store has four
+ * partitions.
  */
 final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();

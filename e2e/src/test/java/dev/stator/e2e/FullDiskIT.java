@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * FAILURES 11, 92, 96, 160 and 162 with real processes: puts fill one disk of five, then all disks are full, and deletes
- * make room again; full owners hide no key; expired values make room by themselves.
+ * FAILURES 11, 92, 96, 160 and 162 with real processes: puts fill one disk of five, then all disks are full, and
+ * deletes make room again; full owners hide no key; expired values make room by themselves.
  */
 @Tag("faults")
 class FullDiskIT {

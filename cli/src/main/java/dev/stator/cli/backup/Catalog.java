@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the backups of a destination, and the state of each. A folder that cannot be read, or belongs to another program,
- * never stops the search: it is named once in a warning.
+ * Finds the backups of a destination, and the state of each. A folder that cannot be read, or belongs to another
+ * program, never stops the search: it is named once in a warning.
  */
 public final class Catalog {
     private static final int FOLDERS_NAMED_MAX = 5;

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Records why a backup may lack acknowledged writes. Each reason is a file in the backup's folder, and is written before
- * the checkpoint of the keys in question. So it reaches other shares, later runs, retention and restores. A process
- * records the first reason of each kind. Any thread.
+ * Records why a backup may lack acknowledged writes. Each reason is a file in the backup's folder, and is written
+ * before the checkpoint of the keys in question. So it reaches other shares, later runs, retention and restores. A
+ * process records the first reason of each kind. Any thread.
  */
 final class MissingWrites {
     static final Pattern FILE = Pattern.compile("warning-[0-9a-f]{8}\\.txt");

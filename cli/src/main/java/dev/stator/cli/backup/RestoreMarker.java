@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * A file in the folder of a backup that says that a restore has begun and not ended. Retention spares such a backup, and
- * a repeated restore does not take a newer one by default. A restore that may only read the destination leaves none.
+ * A file in the folder of a backup that says that a restore has begun and not ended. Retention spares such a backup,
+ * and a repeated restore does not take a newer one by default. A restore that may only read the destination leaves
+ * none.
  *
  * @param file has hashes of the target store and of the restore's options, so a repeated restore finds its own
  */

@@ -21,12 +21,13 @@ import java.util.function.Function;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Writes the versions of one key, if {@link StoredKey#importing} decides so from a get. All puts have the context of that
- * get, so several versions stay several, and a write that others do meanwhile is not replaced. Siblings take these steps:
+ * Writes the versions of one key, if {@link StoredKey#importing} decides so from a get. All puts have the context of
+ * that get, so several versions stay several, and a write that others do meanwhile is not replaced. Siblings take these
+ * steps:
  *
  * <ol>
- *   <li>It puts the newest version, {@link Version#markedIncomplete marked as incomplete}. The mark tells a later import
- *       that this one was interrupted, and lets the store take more siblings than it usually does.
+ *   <li>It puts the newest version, {@link Version#markedIncomplete marked as incomplete}. The mark tells a later
+ *       import that this one was interrupted, and lets the store take more siblings than it usually does.
  *   <li>It puts the other versions.
  *   <li>It puts the newest version in place of the marked one.
  * </ol>

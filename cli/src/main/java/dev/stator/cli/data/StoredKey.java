@@ -40,8 +40,8 @@ record StoredKey(List<Version> versions, Context context) {
      *
      * <ol>
      *   <li>A store that has all of them keeps what it has, unless it has more and the file replaces them.
-     *   <li>A store in which an import of them was interrupted gets them again. Some of them without the mark of an import
-     *       are what the application has chosen among the siblings.
+     *   <li>A store in which an import of them was interrupted gets them again. Some of them without the mark of an
+     *       import are what the application has chosen among the siblings.
      *   <li>Otherwise the newer side wins. Times are compared in whole seconds, as Last-Modified has them.
      * </ol>
      *

@@ -145,7 +145,9 @@ final class OperationContext {
         return fullOwners.isBehind(route.view().ring().partitionOf(key));
     }
 
-    /** Asks the fallbacks for their hints of the key, if its owners are behind. {@code then} may run inside the call. */
+    /**
+     * Asks the fallbacks for their hints of the key, if its owners are behind. {@code then} may run inside the call.
+     */
     void searchHints(Route route, Key key, boolean withValues, long waitMillis, Consumer<HintAnswers> then) {
         int timeout = (int) Math.max(1, waitMillis);
         fullOwners.search(
