@@ -105,6 +105,7 @@ public final class FullOwners {
         view = next;
         boolean wasAnyFull = isAnyFull;
         isAnyFull = settings.isSloppy()
+                && hasFallbacks(next)
                 && next.exceptions().values().stream().anyMatch(standing -> standing.disk() == DiskState.FULL);
         if (!isAnyFull && !wasAnyFull && !isAfterRestart) {
             return;
@@ -122,13 +123,16 @@ public final class FullOwners {
         }
     }
 
+    private static boolean hasFallbacks(ClusterView view) {
+        return view.ring().members().size() > view.ring().factor();
+    }
+
     /** An owner that joins later is no witness: it gets its data from the others. */
     private void review(ClusterView next, int partition, Clock.Ticks now) {
         Placement placement = next.ring().placement(partition);
         Behind before = behind.get(partition);
         boolean isFull = placement.writers().stream().anyMatch(owner -> next.disk(owner) == DiskState.FULL);
-        boolean hasFallbacks = next.ring().members().size() > placement.owners().size();
-        if (before == null ? hasFallbacks && (isFull || isAfterRestart) : isFull || before.isFull() || isAfterRestart) {
+        if (isAfterRestart || isFull && isAnyFull || before != null && before.isFull()) {
             Set<StoreId> witnesses = new HashSet<>(before == null ? placement.readers() : before.witnesses());
             witnesses.removeIf(owner -> isAfterRestart || next.disk(owner) == DiskState.FULL);
             behind.put(partition, new Behind(witnesses, isFull, now));
