@@ -67,6 +67,7 @@ public final class FullOwners {
     private @Nullable ClusterView view;
     private boolean isAnyFull;
     private Clock.Ticks unusualUntil;
+    private boolean isNoteAskedFor;
     private boolean isNoted; // the note says that partitions are behind
     private boolean isAfterRestart; // the note has been read, and no view has come since
     private boolean isTicking;
@@ -78,12 +79,6 @@ public final class FullOwners {
         this.ports = ports;
         this.searches = new HintSearch.Context(ports.network(), ports.timers(), calls, ownShard, settings.overlap());
         this.unusualUntil = ports.clock().monotonic();
-    }
-
-    public void start() {
-        if (settings.isSloppy()) {
-            readNote(settings.shard());
-        }
     }
 
     /** A shard without a note takes that of shard 0, since the number of shards may have grown. */
@@ -103,6 +98,10 @@ public final class FullOwners {
 
     public void viewChanged(ClusterView next) {
         view = next;
+        if (!isNoteAskedFor && settings.isSloppy() && hasFallbacks(next)) {
+            isNoteAskedFor = true;
+            readNote(settings.shard());
+        }
         boolean wasAnyFull = isAnyFull;
         isAnyFull = settings.isSloppy()
                 && hasFallbacks(next)

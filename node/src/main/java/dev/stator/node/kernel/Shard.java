@@ -247,7 +247,6 @@ public final class Shard {
     public void start(PaceReport report, LongConsumer drained, Transfers.Permits permits) {
         paceReport = report;
         hints.start();
-        fullOwners.start();
         handoff.start(drained);
         transfers.start(permits);
         ports.timers().nextPeriod(PACE_EVERY_MILLIS, this::reviewPaces);

@@ -31,8 +31,7 @@ class LinkStatusStoriesTest extends LinkStories {
 
         assertThat(states(old)).doesNotContain(LinkSeen.State.IN_STEP);
         assertThat(Regions.seenBy(old))
-                .anyMatch(link -> link.message().contains("quorum"))
-                .anyMatch(link -> link.lagMillis() > 55_000); // PROTOCOL rule 34: some node counts each write
+                .anyMatch(link -> link.message().contains("quorum") && link.lagMillis() > 55_000);
         stopped.forEach(SimNode::start);
         awaitAllKeys(old, next);
     }
