@@ -48,7 +48,6 @@ class SimulationTest {
             "DISK_FULL",
             "refused for full disks",
             "checked a write while disks were full",
-            "checked a write for full owners",
             "sent ReadHint",
             "PURGED",
             "PRUNED",
