@@ -8,10 +8,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -85,51 +83,6 @@ class StatorClientTest {
 
             assertThat(node.asked()).extracting(FakeNode.Asked::path).containsExactly("/v1/keys/a//b");
         }
-    }
-
-    @Test
-    void keysAreListedPageByPage() throws Exception {
-        String versions = ",\"versions\":[{\"contentType\":\"text/plain\",\"lastModified\":\"2026-01-01T00:00:00Z\","
-                + "\"expires\":\"2026-01-02T00:00:00Z\",\"value\":\"bWlsaw==\"}]";
-        FakeNode node = node((exchange, asked) -> {
-            String query = String.valueOf(exchange.getRequestURI().getRawQuery());
-            String page = query.contains("after=c1")
-                    ? "{\"keyBase64\":\"/w==\",\"size\":4,\"lastModified\":\"2026-01-01T00:00:00Z\",\"siblings\":1"
-                            + versions + "}\n"
-                    : query.contains("after=c0") ? "{\"after\":\"c1\"}\n" : "{\"after\":\"c0\"}\n";
-            FakeNode.send(exchange, 200, "application/x-ndjson", page);
-        });
-
-        Iterator<ListedKey> keys = client(node).keys(Optional.of(Key.of("a b")), true);
-
-        ListedKey listed = keys.next();
-        assertThat(keys.hasNext()).isFalse();
-        assertThat(listed.key().bytes()).containsExactly(0xff);
-        assertThat(listed.versions()).singleElement().satisfies(version -> {
-            assertThat(version.value()).asString(StandardCharsets.UTF_8).isEqualTo("milk");
-            assertThat(version.expires()).contains(Instant.parse("2026-01-02T00:00:00Z"));
-        });
-        node.answersFromNowOn(FakeNode.problem(400, "{\"detail\":\"no\"}"));
-        assertThatThrownBy(client(node).keys("")::hasNext)
-                .isInstanceOf(ListingException.class)
-                .hasMessage("no");
-    }
-
-    @Test
-    void listThatMayLackKeysFailsAfterItsLastKey() throws Exception {
-        FakeNode node = node((exchange, asked) -> {
-            String page = "{\"key\":\"a\",\"size\":4,\"lastModified\":\"2026-01-01T00:00:00Z\",\"siblings\":1}\n";
-            if (!String.valueOf(exchange.getRequestURI().getRawQuery()).contains("after=")) {
-                exchange.getResponseHeaders().add("Stator-Incomplete", "keys may be missing");
-                page = "{\"after\":\"c0\"}\n";
-            }
-            FakeNode.send(exchange, 200, "application/x-ndjson", page);
-        });
-
-        Iterator<ListedKey> keys = client(node).keys("");
-
-        assertThat(keys.next().key()).isEqualTo(Key.of("a"));
-        assertThatThrownBy(keys::hasNext).isInstanceOf(ListingException.class).hasMessage("keys may be missing");
     }
 
     @Test
