@@ -26,7 +26,7 @@ final class Representation {
     static Answer of(Target.OfKey target, KeyState state, ContextToken tokens, HttpHeaders request) throws Refused {
         List<Version> values = state.values();
         String context = tokens.of(target.key(), state);
-        Optional<String> version = target.version();
+        Optional<String> version = target.version().filter(name -> !name.isEmpty());
         if (version.isPresent()) {
             for (Version candidate : values) {
                 if (candidate.sibling().identity().toString().equals(version.get())) {

@@ -222,7 +222,8 @@ sealed interface Target {
 
     /**
      * The parameters of a query, as bytes in ISO 8859-1. Refuses any that is not known, and a repeated one. Libraries
-     * write {@code name=} for a parameter without a value, so that counts as absent.
+     * write {@code name=} for a parameter without a value, so that counts as absent. An empty {@code version} stays: a
+     * delete that was meant for one version must not remove all of them.
      */
     private static Map<String, String> parameters(String query, String... known) throws Refused {
         Map<String, String> parameters = new HashMap<>();
@@ -241,7 +242,7 @@ sealed interface Target {
             }
         }
         for (String pair : query.split("&", -1)) {
-            if (pair.endsWith("=")) {
+            if (pair.endsWith("=") && !pair.equals("version=")) {
                 parameters.remove(pair.substring(0, pair.length() - 1));
             }
         }

@@ -75,8 +75,6 @@ class KeyListTest extends BothVersions {
         assertThat(doors.gateway().queries())
                 .containsExactly(new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, false));
         assertThat(Target.of("/v1/ring?owners=")).isEqualTo(Target.of("/v1/ring"));
-        assertThat(Target.of("/v1/keys/cart?version=")).isEqualTo(Target.of("/v1/keys/cart"));
-        assertThat(Target.of("/v1/keys?key=a=&version=")).isEqualTo(Target.of("/v1/keys?key=a="));
     }
 
     @Test

@@ -293,6 +293,13 @@ class ReadTableTest extends BothVersions {
     }
 
     @Test
+    void emptyVersionAsksForAllVersions() throws Exception {
+        doors.gateway().reads(siblings("milk", "beer"));
+
+        assertThat(send(doors.request("/v1/keys/cart?version=")).statusCode()).isEqualTo(300);
+    }
+
+    @Test
     void replacedVersionIsNotFound() throws Exception {
         doors.gateway().reads(siblings("milk", "beer"));
 

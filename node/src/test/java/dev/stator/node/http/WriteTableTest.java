@@ -379,9 +379,10 @@ class WriteTableTest extends BothVersions {
         assertThat(answer.body()).isEqualTo("a");
     }
 
-    @Test
-    void writeWithAVersionParameterIsRefused() throws Exception {
-        HttpRequest.Builder request = doors.request("/v1/keys/cart?version=1");
+    @ParameterizedTest
+    @ValueSource(strings = {"/v1/keys/cart?version=1", "/v1/keys/cart?version=", "/v1/keys?key=cart&version="})
+    void writeWithAVersionParameterIsRefused(String target) throws Exception {
+        HttpRequest.Builder request = doors.request(target);
 
         assertNotApplied(send(request.copy().DELETE()), 400);
         assertNotApplied(send(request.copy().PUT(BodyPublishers.noBody())), 400);
