@@ -148,6 +148,10 @@ final class RestoreCommand extends Subcommand {
             throw new Misuse("--verify writes nothing, so it takes no --ignore-links");
         } else if (share != null && name == null && before == null) {
             throw new Misuse("--share needs --name or --before, so that all processes read the same backup");
+        } else if (replaces
+                && prefix.isEmpty()
+                && own.commandLine().getParseResult().hasMatchedOption("--prefix")) {
+            throw new Misuse("--prefix is empty, so --replace would overwrite all keys; leave it out if you mean that");
         } else if (!prefix.isEmpty()) {
             Keys.of(prefix);
         }

@@ -121,9 +121,9 @@ class BackupCommandTest {
         assertThat(scene.backup("--name", "one", "--share", "1/2").out()).contains("complete: 20 keys");
 
         assertThat(scene.keys.takeLists()).noneMatch(list -> list.matches(".*segment=[02]/4.*"));
-        assertThat(scene.backup("--name", "one", "--share", "0/2").exit())
-                .as("a pod that runs again")
-                .isZero();
+        Called again = scene.backup("--name", "one", "--share", "0/2");
+        assertThat(again.exit()).as("a pod that runs again").isZero();
+        assertThat(again.out()).contains("this share copies nothing");
         assertRestoresAll();
     }
 
@@ -231,6 +231,7 @@ class BackupCommandTest {
             backup --to s3:/bucket                 | s3://BUCKET/PATH or in a directory
             restore --from x --before yesterday    | a time with its zone
             restore --from x --share 0/2           | --share needs --name or --before
+            restore --from x --prefix= --replace   | --prefix is empty
             restore --from x --verify --replace    | --verify writes nothing
             """)
     void wrongUsageIsRefusedBeforeAnyWork(String line, String reason) {

@@ -132,6 +132,12 @@ public final class Backup {
             throw new IOException("the backup " + folder.shown() + " " + reason.get() + "; choose another --name");
         }
         Header header = found.get().header().orElseThrow();
+        if (found.get().state() == Summary.State.COMPLETE) {
+            messages.say(folder.shown() + " was completed at "
+                    + Counts.time(found.get().ended())
+                    + ", so this share copies nothing; another --name begins a new backup");
+            return header;
+        }
         messages.say("continuing " + folder.shown() + ", which began at " + Counts.time(header.began())
                 + (order.name().isEmpty() ? "; --name begins a new backup" : ""));
         return header;
