@@ -30,8 +30,11 @@ final class FreshnessTest {
 
     @Test
     void startByShrinksToZeroAtLeast() {
-        Request.Forward forward =
-                (Request.Forward) new RandomMessages(1).oneOfEach().get(3);
+        Request.Forward forward = (Request.Forward) new RandomMessages(1)
+                .oneOfEach().stream()
+                        .filter(Request.Forward.class::isInstance)
+                        .findFirst()
+                        .orElseThrow();
         Request.Forward timed = new Request.Forward(
                 forward.id(), forward.epoch(), 500, 100, forward.askFirst(), forward.last(), false, forward.write());
 
