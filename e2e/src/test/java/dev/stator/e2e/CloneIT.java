@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.stator.client.StatorClient;
+import dev.stator.house.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +58,7 @@ class CloneIT {
             Nemesis.pause(2_000);
             crowd.stop();
             cluster.stator("stop", node.name()).orFail();
-            int admin = freePort();
+            int admin = TestPorts.free();
             List<String> copyCommand = commandOnCopy(command, Path.of(node.data()), admin);
             // The process that was started more often counts as the later one.
             writeStartCount(Path.of(node.data()).resolve("boots"), 100);
@@ -149,8 +148,8 @@ class CloneIT {
             properties.load(reader);
         }
         properties.setProperty("data", copy.toString());
-        properties.setProperty("http.port", Integer.toString(freePort()));
-        properties.setProperty("internode.port", Integer.toString(freePort()));
+        properties.setProperty("http.port", Integer.toString(TestPorts.free()));
+        properties.setProperty("internode.port", Integer.toString(TestPorts.free()));
         properties.setProperty("admin.port", Integer.toString(admin));
         Path file = directory.resolve("copy.properties");
         try (Writer writer = Files.newBufferedWriter(file)) {
@@ -167,11 +166,5 @@ class CloneIT {
         CRC32C crc = new CRC32C();
         crc.update(bytes.array(), 0, Long.BYTES);
         Files.write(boots, bytes.putInt((int) crc.getValue()).array());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

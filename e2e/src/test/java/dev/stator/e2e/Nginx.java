@@ -2,9 +2,8 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.house.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,16 +16,13 @@ final class Nginx implements AutoCloseable {
 
     private final Shell shell;
     private final Path directory;
-    private final int port;
+    private final int port = TestPorts.free();
     private final Process process;
 
     /** @param shell has the documentation and a running cluster in its directory */
     Nginx(Shell shell) throws IOException {
         this.shell = shell;
         directory = shell.directory().resolve("gateway");
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
         shell.bash("set -e\n" + withPort(Page.of("GATEWAY.md").block("bash")), 60)
                 .orFail();
         process = new ProcessBuilder(

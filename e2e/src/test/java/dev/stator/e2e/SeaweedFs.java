@@ -1,12 +1,12 @@
 package dev.stator.e2e;
 
+import dev.stator.house.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +57,8 @@ final class SeaweedFs implements AutoCloseable {
                                 + " -addext subjectAltName=IP:127.0.0.1",
                         60)
                 .orFail();
-        choosePorts();
+        Iterator<Integer> free = TestPorts.free(PORTS.size()).iterator();
+        PORTS.forEach(name -> ports.put(name, free.next()));
         List<String> command = new ArrayList<>(List.of(("weed server -dir=. -ip=127.0.0.1 -master.telemetry=false -s3"
                         + " -s3.config=identities.json -s3.cert.file=tls.crt -s3.key.file=tls.key -s3.port.iceberg=0"
                         + " -master.volumeSizeLimitMB=512 -volume.max=32 -volume.minFreeSpace=0"
@@ -76,17 +77,6 @@ final class SeaweedFs implements AutoCloseable {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY_ID, SECRET)))
                 .build();
-    }
-
-    private void choosePorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        for (String name : PORTS) {
-            held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            ports.put(name, held.get(held.size() - 1).getLocalPort());
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
-        }
     }
 
     void awaitBucket() {

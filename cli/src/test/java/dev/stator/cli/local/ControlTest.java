@@ -3,8 +3,7 @@ package dev.stator.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.stator.house.TestPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -92,10 +91,7 @@ class ControlTest {
 
     @Test
     void fileOfAKilledSupervisorIsIgnored() throws Exception {
-        int port;
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = listener.getLocalPort();
-        }
+        int port = TestPorts.free();
         Files.writeString(directory.supervisorFile(), "{\"pid\":1,\"port\":" + port + ",\"token\":\"x\"}");
 
         assertThat(Control.ask(directory, STOP)).isEmpty();

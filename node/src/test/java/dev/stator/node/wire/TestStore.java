@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.house.TestPorts;
 import dev.stator.node.kernel.Inbox;
 import dev.stator.node.kernel.LifeControl;
 import dev.stator.node.kernel.RingControl;
@@ -21,11 +22,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +76,7 @@ final class TestStore implements Inbox, RingControl, RollbackControl, LifeContro
             int port,
             Transport transport) {
         this.id = id;
-        this.port = port == 0 ? freePort() : port;
+        this.port = port == 0 ? TestPorts.free() : port;
         this.loops = transport.loops(shards, new DefaultThreadFactory("store-" + id.low(), true));
         TlsContexts tls = new TlsContexts(Optional.empty(), files);
         Clock clock = new Clock() {
@@ -105,14 +103,6 @@ final class TestStore implements Inbox, RingControl, RollbackControl, LifeContro
                 .start(new InetSocketAddress(InetAddress.getLoopbackAddress(), this.port), this, this, this, this)
                 .toCompletableFuture()
                 .join();
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     int port() {
