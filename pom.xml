@@ -10,7 +10,7 @@
   <description>An always-writable, replicated key-value store that Kubernetes users declare, scale and forget.</description>
 
   <modules>
-    <module>house</module>
+    <module>testkit</module>
     <module>ring</module>
     <module>node</module>
     <module>client</module>
@@ -79,7 +79,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stator</groupId><artifactId>stator-ring</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stator</groupId><artifactId>stator-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.stator</groupId><artifactId>stator-client</artifactId><version>${project.version}</version></dependency>
@@ -138,7 +138,7 @@
           <configuration>
             <projectType>application</projectType>
             <includeProvidedScope>false</includeProvidedScope>
-            <excludeArtifactId><artifactId>stator-house</artifactId><artifactId>stator-e2e</artifactId></excludeArtifactId>
+            <excludeArtifactId><artifactId>stator-testkit</artifactId><artifactId>stator-e2e</artifactId></excludeArtifactId>
             <outputReactorProjects>false</outputReactorProjects>
             <outputFormat>json</outputFormat>
           </configuration>

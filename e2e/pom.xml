@@ -18,7 +18,7 @@
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-k3s</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -57,7 +57,7 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <target>
-                <java classname="dev.stator.house.SlowestTests" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                <java classname="dev.stator.testkit.SlowestTests" classpathref="maven.test.classpath" fork="true" failonerror="true">
                   <arg file="${project.basedir}/.."/>
                   <arg value="${maven.build.timestamp}"/>
                 </java>

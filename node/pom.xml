@@ -9,7 +9,7 @@
   </parent>
   <artifactId>stator-node</artifactId>
   <name>Stator node</name>
-  <description>The storage server: pure protocol rooms on ports, and adapters for Netty, RocksDB and HTTP.</description>
+  <description>The storage server: protocol packages on ports, and adapters for Netty, RocksDB and HTTP.</description>
   <dependencies>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-ring</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -32,7 +32,7 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.atlassian.oai</groupId><artifactId>swagger-request-validator-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>

@@ -39,7 +39,7 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-server-mock</artifactId><scope>test</scope></dependency>
     <!-- Evaluates the rules' CEL texts, to compare them with their Java predicates. -->
     <dependency><groupId>dev.cel</groupId><artifactId>cel</artifactId><version>${cel.version}</version><scope>test</scope></dependency>

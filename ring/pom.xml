@@ -11,7 +11,7 @@
   <name>Stator ring</name>
   <description>Keys to partitions, members and weights, RingState, preference lists, the placement planner. JDK only.</description>
   <dependencies>
-    <dependency><groupId>dev.stator</groupId><artifactId>stator-house</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -2,8 +2,8 @@ package dev.stator.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.house.Relay;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Relay;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.stator.client.StatorClient;
-import dev.stator.house.TestPorts;
+import dev.stator.testkit.TestPorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;

@@ -1,6 +1,6 @@
 package dev.stator.e2e;
 
-import dev.stator.house.TestPorts;
+import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.stator.e2e;
 
-import dev.stator.house.Relay;
+import dev.stator.testkit.Relay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -2,7 +2,6 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.house.Relay;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Gossip;
@@ -26,6 +25,7 @@ import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import dev.stator.ring.StoreId;
+import dev.stator.testkit.Relay;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.stator.node.wire;
 
-import dev.stator.house.TestPorts;
 import dev.stator.node.kernel.Inbox;
 import dev.stator.node.kernel.LifeControl;
 import dev.stator.node.kernel.RingControl;
@@ -18,6 +17,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import dev.stator.ring.StoreId;
+import dev.stator.testkit.TestPorts;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -1,4 +1,4 @@
-package dev.stator.house;
+package dev.stator.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -6,7 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import dev.stator.house.HouseRules;
+import dev.stator.testkit.ArchitectureRules;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.Set;
@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
  * Checks which packages of the operator may import each other, and that decisions and objects are pure functions of
  * their input.
  */
-class HouseRulesTest extends HouseRules {
+class ArchitectureTest extends ArchitectureRules {
     /** These packages are pure functions: no clock, random numbers, threads, files, sockets, logs or clients. */
-    private static final Set<String> PURE_ROOMS = Set.of("plan", "link", "desired");
+    private static final Set<String> PURE_PACKAGES = Set.of("plan", "link", "desired");
 
     private static final Map<String, Set<String>> MAP = Map.of(
             "api", Set.of(),
@@ -30,7 +30,7 @@ class HouseRulesTest extends HouseRules {
             "admin", Set.of("plan", "certificate"),
             "reconcile", Set.of("api", "plan", "link", "desired", "dependent", "admin"));
 
-    HouseRulesTest() {
+    ArchitectureTest() {
         super("dev.stator.operator", Set.of("dev.stator.ring"), MAP);
     }
 
@@ -53,13 +53,13 @@ class HouseRulesTest extends HouseRules {
                         "io.fabric8.generator.annotation..",
                         "io.fabric8.crd.generator.annotation..",
                         "dev.stator.operator.api")
-                .check(house());
+                .check(moduleClasses());
     }
 
     @Test
     void purePackagesUseNoClientsFilesSocketsOrLogs() {
         noClasses()
-                .that(areIn(PURE_ROOMS))
+                .that(areIn(PURE_PACKAGES))
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.fabric8.kubernetes.client..")
                         .and(DescribedPredicate.not(resideInAPackage("io.fabric8.kubernetes.client.utils.."))))
@@ -72,27 +72,27 @@ class HouseRulesTest extends HouseRules {
                         "java.net..",
                         "org.slf4j..",
                         "io.prometheus..")
-                .check(house());
+                .check(moduleClasses());
     }
 
     @Test
     void purePackagesUseNoClocksRandomNumbersOrThreads() {
-        noThreads(areIn(PURE_ROOMS)).check(house());
-        noClockOrDice(areIn(PURE_ROOMS)).check(house());
+        noThreads(areIn(PURE_PACKAGES)).check(moduleClasses());
+        noClockOrRandomness(areIn(PURE_PACKAGES)).check(moduleClasses());
     }
 
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
-        onlyIn(Set.of("reconcile", ""), "io.javaoperatorsdk..").check(house());
-        onlyIn(Set.of("certificate"), "org.bouncycastle..").check(house());
-        onlyIn(Set.of("plan"), "com.cronutils..").check(house());
-        onlyIn(Set.of(""), "io.prometheus..").check(house());
+        onlyIn(Set.of("reconcile", ""), "io.javaoperatorsdk..").check(moduleClasses());
+        onlyIn(Set.of("certificate"), "org.bouncycastle..").check(moduleClasses());
+        onlyIn(Set.of("plan"), "com.cronutils..").check(moduleClasses());
+        onlyIn(Set.of(""), "io.prometheus..").check(moduleClasses());
         noClasses()
                 .that(areIn(Set.of("api", "certificate", "plan", "link", "desired", "admin")))
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(KubernetesClient.class)
-                .check(house());
+                .check(moduleClasses());
     }
 
     @Test

@@ -4,8 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.house.HouseRules;
-import java.nio.file.Path;
+import dev.stator.testkit.ArchitectureRules;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -14,8 +13,8 @@ import org.junit.jupiter.api.Test;
  * Checks which packages of the node may import each other, and that protocol packages use no clocks, threads or
  * adapters. So the simulator runs the same code as a real node.
  */
-class HouseRulesTest extends HouseRules {
-    private static final Set<String> PROTOCOL_ROOMS = Set.of(
+class ArchitectureTest extends ArchitectureRules {
+    private static final Set<String> PROTOCOL_PACKAGES = Set.of(
             "version",
             "message",
             "port",
@@ -49,33 +48,27 @@ class HouseRulesTest extends HouseRules {
             Map.entry("listing", Set.of("version", "message", "port", "view", "handoff")),
             Map.entry("membership", Set.of("version", "message", "port", "view")),
             Map.entry("rollback", Set.of("version", "message", "port", "view", "membership")),
-            Map.entry("kernel", PROTOCOL_ROOMS),
+            Map.entry("kernel", PROTOCOL_PACKAGES),
             Map.entry("wire", Set.of("version", "message", "port", "rollback", "kernel")),
             Map.entry("linkwire", Set.of("version", "message", "port", "kernel", "wire")),
             Map.entry("rocks", Set.of("version", "message", "port", "rollback", "kernel")),
             Map.entry("http", Set.of("version", "message", "port", "view", "kernel")),
             Map.entry("tls", Set.of("version", "message", "port", "kernel")));
 
-    HouseRulesTest() {
+    ArchitectureTest() {
         super("dev.stator.node", Set.of("dev.stator.ring"), MAP);
-    }
-
-    /** Checks only the main code, since some classes of the simulator are longer. */
-    @Override
-    protected Path sources() {
-        return Path.of("src/main/java");
     }
 
     @Test
     void protocolPackagesUseNoClocksRandomNumbersOrThreads() {
-        noThreads(areIn(PROTOCOL_ROOMS)).check(house());
-        noClockOrDice(areIn(PROTOCOL_ROOMS)).check(house());
+        noThreads(areIn(PROTOCOL_PACKAGES)).check(moduleClasses());
+        noClockOrRandomness(areIn(PROTOCOL_PACKAGES)).check(moduleClasses());
     }
 
     @Test
     void protocolPackagesUseNoFilesSocketsLogsOrAdapterLibraries() {
         noClasses()
-                .that(areIn(PROTOCOL_ROOMS))
+                .that(areIn(PROTOCOL_PACKAGES))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                         "java.io..",
@@ -87,14 +80,14 @@ class HouseRulesTest extends HouseRules {
                         "org.slf4j..",
                         "io.prometheus..",
                         "com.fasterxml.."))
-                .check(house());
+                .check(moduleClasses());
     }
 
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
-        onlyIn(Set.of("rocks"), "org.rocksdb..").check(house());
-        onlyIn(Set.of("wire", "linkwire", "http", "tls", ""), "io.netty..").check(house());
-        onlyIn(Set.of("wire", "http", ""), "com.fasterxml..").check(house());
+        onlyIn(Set.of("rocks"), "org.rocksdb..").check(moduleClasses());
+        onlyIn(Set.of("wire", "linkwire", "http", "tls", ""), "io.netty..").check(moduleClasses());
+        onlyIn(Set.of("wire", "http", ""), "com.fasterxml..").check(moduleClasses());
     }
 
     @Test

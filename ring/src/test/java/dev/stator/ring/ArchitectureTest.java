@@ -4,14 +4,14 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import dev.stator.house.HouseRules;
+import dev.stator.testkit.ArchitectureRules;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the shared model is pure and uses only the JDK. */
-class HouseRulesTest extends HouseRules {
-    HouseRulesTest() {
+class ArchitectureTest extends ArchitectureRules {
+    ArchitectureTest() {
         super(
                 "dev.stator.ring",
                 Set.of("dev.stator.ring"),
@@ -20,8 +20,8 @@ class HouseRulesTest extends HouseRules {
 
     @Test
     void modelUsesNoClockNoRandomnessAndNoThreads() {
-        noThreads(DescribedPredicate.alwaysTrue()).check(house());
-        noClockOrDice(DescribedPredicate.alwaysTrue()).check(house());
+        noThreads(DescribedPredicate.alwaysTrue()).check(moduleClasses());
+        noClockOrRandomness(DescribedPredicate.alwaysTrue()).check(moduleClasses());
     }
 
     @Test
@@ -29,6 +29,6 @@ class HouseRulesTest extends HouseRules {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideOutsideOfPackages("java..", "org.jspecify..", "dev.stator.ring.."))
-                .check(house());
+                .check(moduleClasses());
     }
 }

@@ -1,4 +1,4 @@
-package dev.stator.house;
+package dev.stator.testkit;
 
 import java.io.IOException;
 import java.nio.file.Files;

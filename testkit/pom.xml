@@ -7,9 +7,9 @@
     <artifactId>stator</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>stator-house</artifactId>
-  <name>Stator house rules</name>
-  <description>What every module's code keeps to, as a test that each of them runs. Nothing of it is in what ships.</description>
+  <artifactId>stator-testkit</artifactId>
+  <name>Stator test kit</name>
+  <description>Architecture rules and test tools that all modules share. Nothing of it is in a release.</description>
   <dependencies>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>

@@ -1,4 +1,4 @@
-package dev.stator.house;
+package dev.stator.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ class LinesTest {
     void linesFitOnAScreen() throws IOException {
         List<String> tooLong = new ArrayList<>();
 
-        for (String module : List.of("house", "ring", "node", "client", "operator", "cli", "e2e")) {
+        for (String module : List.of("testkit", "ring", "node", "client", "operator", "cli", "e2e")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {
                 for (Path file :
                         files.filter(path -> path.toString().endsWith(".java")).toList()) {

@@ -1,12 +1,12 @@
 package dev.stator.cli;
 
-import dev.stator.house.HouseRules;
+import dev.stator.testkit.ArchitectureRules;
 import java.util.Map;
 import java.util.Set;
 
 /** Checks the package structure of the command. */
-class HouseRulesTest extends HouseRules {
-    HouseRulesTest() {
+class ArchitectureTest extends ArchitectureRules {
+    ArchitectureTest() {
         super(
                 "dev.stator.cli",
                 Set.of("dev.stator.ring", "dev.stator.client", "dev.stator.node", "dev.stator.operator"),

@@ -1,4 +1,4 @@
-package dev.stator.house;
+package dev.stator.testkit;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
@@ -19,69 +19,58 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
  * The architecture rules of all modules. The test of each module passes the map of its packages, and adds its own
- * rules. A room is the first package below the module's root. A new door between rooms is a design decision: it gets a
- * line in the map, in a commit of its own.
+ * rules. Packages are named from the module's root, as "http" or "http.batch". A package that the map does not name
+ * counts as part of its parent. A new import between packages is a design decision, and gets a commit of its own.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-public abstract class HouseRules {
-    private static final int LINES_MAX = 450;
-
+public abstract class ArchitectureRules {
     private final String root;
     private final Set<String> others;
-    private final Map<String, Set<String>> doors;
-    private final JavaClasses house;
+    private final Map<String, Set<String>> imports;
+    private final JavaClasses moduleClasses;
 
     /**
      * @param root the module's first package
-     * @param others first packages of other modules that all of its rooms may import
-     * @param doors room → the rooms that it may import besides itself; the root may import all
+     * @param others first packages of other modules that all of its packages may import
+     * @param imports for each package, those that it may import besides itself; the root may import all
      */
-    protected HouseRules(String root, Set<String> others, Map<String, Set<String>> doors) {
+    protected ArchitectureRules(String root, Set<String> others, Map<String, Set<String>> imports) {
         this.root = root;
         this.others = others;
-        this.doors = doors;
-        this.house = new ClassFileImporter()
+        this.imports = imports;
+        this.moduleClasses = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages(root);
     }
 
-    /** Limits the length of files. */
-    protected Path sources() {
-        return Path.of("src");
-    }
-
     /** Returns the module's classes, without its tests. */
-    protected final JavaClasses house() {
-        return house;
+    protected final JavaClasses moduleClasses() {
+        return moduleClasses;
     }
 
     @Test
-    final void houseIsNotEmpty() {
-        assertThat(house).isNotEmpty();
+    final void moduleHasClasses() {
+        assertThat(moduleClasses).isNotEmpty();
     }
 
     @Test
-    final void arrowsBetweenRoomsArePartOfTheMap() {
-        classes().should(onlyUseDoorsOfTheMap()).check(house);
+    final void packagesImportOnlyWhatTheMapAllows() {
+        classes().should(importOnlyWhatIsAllowed()).check(moduleClasses);
         assertThat(mayImport("unheard-of", "version")).isFalse();
     }
 
     @Test
-    final void nothingIsNamedAfterNothing() {
+    final void noNameIsGeneric() {
         noClasses()
                 .should()
                 .haveSimpleNameEndingWith("Impl")
@@ -95,12 +84,12 @@ public abstract class HouseRules {
                 .haveSimpleNameContaining("Common")
                 .orShould()
                 .resideInAnyPackage("..util..", "..common..", "..helper..", "..manager..", "..impl..")
-                .check(house);
+                .check(moduleClasses);
     }
 
     @Test
     final void noStaticFieldIsMutable() {
-        fields().that().areStatic().should().beFinal().check(house);
+        fields().that().areStatic().should().beFinal().check(moduleClasses);
         fields().that()
                 .areStatic()
                 .should()
@@ -109,58 +98,43 @@ public abstract class HouseRules {
                         .or(simpleNameEndingWith("ArrayList"))
                         .or(simpleNameEndingWith("HashSet"))
                         .as("mutable"))
-                .check(house);
+                .check(moduleClasses);
     }
 
     @Test
-    final void everyRoomSaysWhatItIsAndIsNullMarked() {
+    final void everyPackageIsNullMarked() {
         List<String> silent = new ArrayList<>();
-        for (JavaClass type : house) {
-            JavaPackage room = type.getPackage();
-            boolean isMarked = room.tryGetPackageInfo()
+        for (JavaClass type : moduleClasses) {
+            JavaPackage parent = type.getPackage();
+            boolean isMarked = parent.tryGetPackageInfo()
                     .map(info -> info.isAnnotatedWith(NullMarked.class))
                     .orElse(false);
-            if (!isMarked && !silent.contains(room.getName())) {
-                silent.add(room.getName());
+            if (!isMarked && !silent.contains(parent.getName())) {
+                silent.add(parent.getName());
             }
         }
 
         assertThat(silent).as("packages without a @NullMarked package-info").isEmpty();
     }
 
-    @Test
-    final void filesCanBeReadInOneSitting() throws IOException {
-        List<String> tooLong = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(sources())) {
-            for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
-                int lines = Files.readAllLines(file).size();
-                if (lines > LINES_MAX) {
-                    tooLong.add(file + ": " + lines);
-                }
-            }
-        }
-
-        assertThat(tooLong).as("files of more than " + LINES_MAX + " lines").isEmpty();
+    /** Returns whether a package may import another one. */
+    protected final boolean mayImport(String importer, String other) {
+        return importer.isEmpty()
+                || importer.equals(other)
+                || imports.getOrDefault(importer, Set.of()).contains(other);
     }
 
-    /** Returns whether a room may import another one. */
-    protected final boolean mayImport(String room, String other) {
-        return room.isEmpty()
-                || room.equals(other)
-                || doors.getOrDefault(room, Set.of()).contains(other);
-    }
-
-    protected final DescribedPredicate<JavaClass> areIn(Set<String> rooms) {
+    protected final DescribedPredicate<JavaClass> areIn(Set<String> packages) {
         return DescribedPredicate.describe(
-                "are in " + rooms, type -> rooms.contains(roomOf(root, type.getPackageName())));
+                "are in " + packages, type -> packages.contains(packageOf(type.getPackageName())));
     }
 
-    /** Only these rooms may use the packages of a library. */
-    protected final ArchRule onlyIn(Set<String> rooms, String packages) {
+    /** Only these packages may use the packages of a library. */
+    protected final ArchRule onlyIn(Set<String> packages, String library) {
         return noClasses()
-                .that(DescribedPredicate.not(areIn(rooms)))
+                .that(DescribedPredicate.not(areIn(packages)))
                 .should()
-                .dependOnClassesThat(resideInAPackage(packages));
+                .dependOnClassesThat(resideInAPackage(library));
     }
 
     /** Forbids threads, locks and thread-safe classes. */
@@ -178,7 +152,7 @@ public abstract class HouseRules {
     }
 
     /** Forbids clocks and random numbers that are not passed in. */
-    protected static ArchRule noClockOrDice(DescribedPredicate<? super JavaClass> subject) {
+    protected static ArchRule noClockOrRandomness(DescribedPredicate<? super JavaClass> subject) {
         return noClasses()
                 .that(subject)
                 .should()
@@ -199,12 +173,12 @@ public abstract class HouseRules {
 
     private static DescribedPredicate<JavaCall<?>> isOneOf(Set<String> methods) {
         return DescribedPredicate.describe(
-                "reads a clock or rolls dice",
+                "reads a clock or draws a random number",
                 call -> methods.contains(call.getTargetOwner().getFullName() + "." + call.getName()));
     }
 
-    private ArchCondition<JavaClass> onlyUseDoorsOfTheMap() {
-        return new ArchCondition<>("only use doors of the map") {
+    private ArchCondition<JavaClass> importOnlyWhatIsAllowed() {
+        return new ArchCondition<>("import only what the map of packages allows") {
             @Override
             public void check(JavaClass type, ConditionEvents events) {
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
@@ -212,8 +186,7 @@ public abstract class HouseRules {
                             dependency.getTargetClass().getBaseComponentType().getPackageName();
                     if (isIn("dev.stator", name)
                             && others.stream().noneMatch(other -> isIn(other, name))
-                            && !(isIn(root, name)
-                                    && mayImport(roomOf(root, type.getPackageName()), roomOf(root, name)))) {
+                            && !(isIn(root, name) && mayImport(packageOf(type.getPackageName()), packageOf(name)))) {
                         events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
                     }
                 }
@@ -225,13 +198,15 @@ public abstract class HouseRules {
         return name.equals(parent) || name.startsWith(parent + ".");
     }
 
-    /** Returns the first package below the root; empty for the root itself. */
-    static String roomOf(String root, String name) {
+    /** Returns the name in the map that a package counts as; empty for the root itself. */
+    final String packageOf(String name) {
         if (!name.startsWith(root + ".")) {
             return "";
         }
         String below = name.substring(root.length() + 1);
-        int dot = below.indexOf('.');
-        return dot < 0 ? below : below.substring(0, dot);
+        while (below.contains(".") && !imports.containsKey(below)) {
+            below = below.substring(0, below.lastIndexOf('.'));
+        }
+        return below;
     }
 }
