@@ -64,8 +64,8 @@
     <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
 
     <!-- Tests with these JUnit tags do not run: ./mvnw verify -Plong runs them all. -->
-    <excludedGroups>faults,long</excludedGroups>
-    <test.campaign>-Dsim.quick=true</test.campaign> <!-- how long tests with a length of their own take -->
+    <excludedGroups>ci,long</excludedGroups>
+    <test.campaign>-Dtest.quick=true</test.campaign> <!-- how long tests with a length of their own take -->
 
     <!-- Options of the JVMs that run tests; modules add to it. -->
     <skipTests>false</skipTests>

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the hints that an import prints. Needs jq. */
-@Tag("faults")
+@Tag("ci")
 class ImportHintsTest {
     private static final String ITEM = "{\"id\":{\"N\":\"7\"},\"name\":{\"S\":\"Ada\"}}";
 

@@ -65,7 +65,7 @@ class ConnectionsTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("ci")
     void nodeThatVanishesCostsOneRequestOneAttempt() throws Exception {
         int pooled = 4;
         CountDownLatch arrived = new CountDownLatch(pooled);

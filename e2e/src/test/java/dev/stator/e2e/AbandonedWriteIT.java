@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plain HTTP clients give up writes that wait at a suspended node, and write later values at another one. The suspended
  * node owns some of the keys, and would forward the others; further writes were forwarded to it.
  */
-@Tag("faults")
+@Tag("ci")
 class AbandonedWriteIT {
     private static final int KEYS_PER_CLIENT = 6;
 

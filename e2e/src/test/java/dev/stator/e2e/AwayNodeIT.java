@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One node is down while users write to the others, and then returns (FAILURES 48, scaled down). {@code
  * -Daway.seconds=60} runs longer.
  */
-@Tag("faults")
+@Tag("ci")
 class AwayNodeIT {
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final int AWAY = 2;

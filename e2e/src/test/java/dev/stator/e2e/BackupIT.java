@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/OPERATIONS.md that copy a store: to a file, to other quorums, and by its disks. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("faults")
+@Tag("ci")
 class BackupIT {
 
     /** The figures in the manual are measured with 100,000 keys. */

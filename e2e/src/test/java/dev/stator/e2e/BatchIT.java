@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches of the Java client and of the command, against real nodes. */
-@Tag("faults")
+@Tag("ci")
 class BatchIT {
     private static final int KEYS = 4_000;
 

@@ -186,7 +186,7 @@ class CommandIT {
     }
 
     @Test
-    @Tag("faults") // needs a browser
+    @Tag("ci") // needs a browser
     void consoleShowsMembersAndTheVersionsOfAKeyAndKeepsTheirTextAsText() {
         assumeThat(Files.isExecutable(BROWSER))
                 .as("no " + BROWSER + ": the console is not tested in a browser")

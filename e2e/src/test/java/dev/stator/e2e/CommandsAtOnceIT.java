@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One shell undoes what another one still waits for. */
-@Tag("faults")
+@Tag("ci")
 class CommandsAtOnceIT {
     @Test
     void downEndsAStartThatHasNotFinished(@TempDir Path directory) {

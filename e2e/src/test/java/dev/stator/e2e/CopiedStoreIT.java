@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies of the directory of a linked store, on real processes. */
-@Tag("faults")
+@Tag("ci")
 class CopiedStoreIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

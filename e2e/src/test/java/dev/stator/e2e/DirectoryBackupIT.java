@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the first commands of docs/BACKUP.md with real stores, and compares what survives a backup. */
-@Tag("faults")
+@Tag("ci")
 class DirectoryBackupIT {
     /** A store of another shape than the bundled one, with fewer partitions than a backup has ranges. */
     static final String SMALL = """

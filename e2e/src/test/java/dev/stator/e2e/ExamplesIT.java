@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the shopping carts of docs/APPLICATIONS.md against one cluster. */
-@Tag("faults")
+@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExamplesIT {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Under steady puts with a TTL, disk use stays below the level that OPERATIONS.md gives, with real processes. {@code
  * -Dexpiry.seconds}, {@code -Dexpiry.puts} (a second) and {@code -Dexpiry.bytes} make it a longer measurement.
  */
-@Tag("faults")
+@Tag("ci")
 class ExpiryIT {
     private static final String THREE =
             Cluster.FIVE.replace("replicas: 5", "replicas: 3").replace("partitions: 64", "partitions: 16");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** FAILURES 10 with real processes: one fsync of one node fails while users write. A second fsync would succeed. */
-@Tag("faults")
+@Tag("ci")
 class FailedFsyncIT {
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final String NODE = "cart-std-0";

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** FAILURES 15 with real processes: bits flip on connections between nodes, and between nodes and users. */
-@Tag("faults")
+@Tag("ci")
 class FlippedBitIT {
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final int FLIPS = 20;

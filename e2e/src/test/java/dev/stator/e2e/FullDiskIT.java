@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * FAILURES 11, 92, 96, 160 and 162 with real processes: puts fill one disk of five, then all disks are full, and
  * deletes make room again; full owners hide no key; expired values make room by themselves.
  */
-@Tag("faults")
+@Tag("ci")
 class FullDiskIT {
     private static final long CAPACITY_BYTES = 256L << 20;
     private static final int VALUE_BYTES = 128 << 10;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs docs/examples/nginx.conf in front of one cluster, with the Java client and the command. Each test has a gateway
  * and tokens of its own, and ends with a search for these tokens in all logs and all output.
  */
-@Tag("faults")
+@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GatewayIT {
     private static final String MANIFEST = """

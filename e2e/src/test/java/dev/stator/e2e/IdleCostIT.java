@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * which other load on the machine changes little. {@code -Didle.rest.seconds} leaves out the first minutes, in which
  * the JVMs compile.
  */
-@Tag("faults")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class IdleCostIT {
     private static final Duration REST = Duration.ofSeconds(Long.getLong("idle.rest.seconds", 300));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Unpacks {@code cli/target/stator-VERSION.tar.gz} in a path with spaces, and runs it from another folder with a Java
  * runtime that has no tools of a JDK.
  */
-@Tag("faults")
+@Tag("ci")
 class InstalledProgramIT {
     /** Modules that every Java runtime has. The tools of a JDK are in other modules. */
     private static final String RUNTIME_MODULES =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lists the keys of real processes while users write other keys, and while a node is down. */
-@Tag("faults")
+@Tag("ci")
 class KeyListIT {
     private static final String STORE = """
             apiVersion: stator.dev/v1alpha1

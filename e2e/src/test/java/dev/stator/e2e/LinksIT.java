@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two linked stores of real processes (FAILURES 108). */
-@Tag("faults")
+@Tag("ci")
 class LinksIT {
     private static final Key CART = Key.of("cart");
     private static final Key LARGE = Key.of("large");

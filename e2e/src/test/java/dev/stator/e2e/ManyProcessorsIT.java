@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A small node on a host with many processors. Its memory alone limits how many requests it accepts at once. */
-@Tag("faults")
+@Tag("ci")
 class ManyProcessorsIT {
     private static final String ONE = """
             apiVersion: stator.dev/v1alpha1

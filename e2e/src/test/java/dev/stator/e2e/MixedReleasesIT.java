@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of the last release and of this checkout work together under load, in one store and across a link. */
-@Tag("faults")
+@Tag("ci")
 class MixedReleasesIT {
     private static final int OPERATIONS_PER_STEP = 400;
 

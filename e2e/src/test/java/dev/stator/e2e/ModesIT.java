@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes of a store that keeps only the last write and acknowledges writes before the fsync. */
-@Tag("faults")
+@Tag("ci")
 class ModesIT {
     private static final String STORE = """
             apiVersion: stator.dev/v1alpha1

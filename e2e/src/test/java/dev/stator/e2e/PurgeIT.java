@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * PROTOCOL rule 14 and FAILURES 22 with real processes. Tombstones are old after three seconds, and a sweep runs every
  * two. All nodes purge deleted keys, but not while a node is down that still has their values.
  */
-@Tag("faults")
+@Tag("ci")
 class PurgeIT {
     /** The store has few partitions, since a pass over all records pauses for a second after each partition. */
     private static final String THREE =

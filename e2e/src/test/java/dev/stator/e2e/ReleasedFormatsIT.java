@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The field {@code expires} of a key maps each value with a TTL to its expiry time. A cluster may also have {@code
  * export.jsonl.zst}, as {@code stator export} wrote it, and {@code backups}, as {@code stator backup} wrote it.
  */
-@Tag("faults")
+@Tag("ci")
 class ReleasedFormatsIT {
     private static final Path RELEASED = Path.of("src", "test", "resources", "released");
     private static final HexFormat HEX = HexFormat.of();

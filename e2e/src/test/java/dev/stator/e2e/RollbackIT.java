@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Disks of processes are replaced by older copies: the disk of one node (FAILURES 5), and all disks of a cluster
  * (FAILURES 94).
  */
-@Tag("faults")
+@Tag("ci")
 class RollbackIT {
     private static final int BACK = 1;
     private static final int KEYS = 60;

@@ -31,7 +31,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Backs a real store up to a real S3 server, and restores it, while nodes, commands and connections fail. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("faults")
+@Tag("ci")
 class S3BackupIT {
     private static final int KEYS = 2_000;
     private static final int VALUE_BYTES = 8_000;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** FAILURES row 49 with real processes: more nodes are down than a quorum can miss, and no write is refused. */
-@Tag("faults")
+@Tag("ci")
 class SloppyQuorumIT {
     @TempDir
     private Path directory;

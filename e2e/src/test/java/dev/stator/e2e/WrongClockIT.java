@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * too fast, and one stands still. Meanwhile users write, and the other nodes keep hints for the fifth node, which is
  * down.
  */
-@Tag("faults")
+@Tag("ci")
 class WrongClockIT {
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final int AWAY = 4;

@@ -23,7 +23,7 @@ import org.testcontainers.DockerClientFactory;
  * Without it a K3s is started in Docker. Without Docker the tests are skipped, but fail where {@code CI} is set.
  */
 @Tag("kubernetes")
-@Tag("faults")
+@Tag("ci")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnKubernetes.Extension.class)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs whole clusters in virtual time with all faults (docs/TESTING.md). Without properties it always runs the same
  * seeds, so that it fails only by a change of the code. The build without {@code -Pfaults} runs only the first of
- * them ({@code -Dsim.quick}).
+ * them ({@code -Dtest.quick}).
  *
  * <p>{@code -Dsim.seed=N} runs one seed, {@code -Dsim.trace=true} prints its events, and {@code -Dsim.without=...}
  * leaves parts of it out ({@link Trim}). {@code -Dsim.seeds=N} or {@code -Dsim.minutes=N} run more seeds, each day
@@ -119,7 +119,7 @@ class SimulationTest {
     }
 
     private static boolean isForRareEvents() {
-        return isUsual() && !Boolean.getBoolean("sim.quick");
+        return isUsual() && !Boolean.getBoolean("test.quick");
     }
 
     private static long today() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Evaluates the chart's alerts on the series of {@code alerts.yaml} with Prometheus' own {@code promtool}. */
-@Tag("faults")
+@Tag("ci")
 class AlertsTest {
     private static final Path RULES = Path.of("../charts/stator/monitoring/rules.yaml");
 

@@ -71,7 +71,7 @@ class InterruptionTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CREATED")
-    @Tag("faults")
+    @Tag("ci")
     void nextOperatorReachesTheSameStateAfterAKillBetweenAnyTwoWrites(Story story) {
         assertSameEndStateAfterEachKill(story);
     }
@@ -88,7 +88,7 @@ class InterruptionTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("faults")
+    @Tag("ci")
     void operatorReachesTheSameStateAfterAConflictInAnyWrite(Story story) {
         assertSameEndState(
                 story,

@@ -20,13 +20,13 @@ class PlacementPlannerSizeTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("ci")
     void tenThousandNodesInAZoneEachArePlanned() {
         growAndShrink(NODES);
     }
 
     @Test
-    @Tag("faults")
+    @Tag("ci")
     void planAfterManyChangesAtOnceKeepsAllRules() {
         Random random = new Random(4711);
         List<WeightedStore> before = nodes(2);
@@ -42,7 +42,7 @@ class PlacementPlannerSizeTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("ci")
     void millionPartitionsAreReplannedForAHeavySixthNode() {
         List<WeightedStore> nodes = new ArrayList<>(nodes(5).subList(0, 5));
         Plan first = checked(PlanRequest.initial(nodes, 3, PlanRequest.MAX_PARTITIONS));

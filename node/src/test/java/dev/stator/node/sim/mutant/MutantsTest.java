@@ -38,7 +38,7 @@ class MutantsTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("ci")
     void everyMutantCompiles() {
         MutantCompiler compiler = new MutantCompiler();
 
