@@ -59,22 +59,25 @@
     <image.tag>${project.version}</image.tag> <!-- a tag cannot have a "+", so ./release writes "_" for it -->
     <image.goal>buildTar</image.goal> <!-- "build" pushes the images -->
 
-    <!-- Error Prone and NullAway. Tests are checked with -Pfaults. -Dcompiler.checks=-Xdiags:compact leaves the checks out. -->
-    <compiler.checks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -XepExcludedPaths:.*/target/generated.*</compiler.checks>
-    <test.compiler.checks>-Xdiags:compact</test.compiler.checks>
+    <!-- What the quick build leaves out. The profiles below give these steps a phase. -->
+    <lint.phase>none</lint.phase> <!-- Spotless and Javadoc -->
+    <archive.phase>none</archive.phase> <!-- the command as a .tar.gz -->
+    <image.phase>none</image.phase>
+    <old-libraries.phase>none</old-libraries.phase> <!-- the client's tests on the libraries of Spring Boot 3.0 -->
+    <compiler.checks>-Xdiags:compact</compiler.checks> <!-- javac's default: the profiles put Error Prone here -->
+    <errorprone.checks>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ArrayRecordComponent:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -XepExcludedPaths:.*/target/generated.*</errorprone.checks>
 
-    <!-- Tests with these JUnit tags do not run: ./mvnw verify -Plong runs them all. -->
+    <!-- Tests with these JUnit tags do not run. -->
     <excludedGroups>ci,long</excludedGroups>
-    <test.campaign>-Dtest.quick=true</test.campaign> <!-- how long tests with a length of their own take -->
-
-    <!-- Options of the JVMs that run tests; modules add to it. -->
     <skipTests>false</skipTests>
     <skipUTs>${skipTests}</skipUTs> <!-- true: integration tests only -->
-    <test.forks>2</test.forks>
-    <test.clusters>2</test.clusters> <!-- how many tests with real processes run at a time -->
-    <test.seconds>1500</test.seconds> <!-- what hangs fails; more than that for hours of simulation -->
+    <test.forks>2</test.forks> <!-- how many JVMs run the unit tests of a module -->
+    <test.clusters>3</test.clusters> <!-- how many JVMs run tests with real processes or Kubernetes -->
+    <test.seconds>1500</test.seconds> <!-- the guard against hangs; raise it for hours of simulation -->
     <test.compiler>1</test.compiler> <!-- 1 compiles quickly, 4 compiles well: for runs of many minutes -->
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Dio.netty.leakDetection.level=paranoid</test.jvm>
+    <test.length>-Dtest.quick=true</test.length> <!-- how many seeds and rounds tests run -->
+    <test.leaks>disabled</test.leaks>
+    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Dio.netty.leakDetection.level=${test.leaks} -Dio.netty.leakDetection.targetRecords=0</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -143,14 +146,14 @@
             <outputFormat>json</outputFormat>
           </configuration>
         </plugin>
-        <!-- Sources and Javadoc of the modules that other projects depend on: ./mvnw install -pl client -am. -->
+        <!-- Sources, and with -Plint Javadoc, of the modules that other projects depend on. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
           <executions><execution><id>sources</id><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
-          <executions><execution><id>javadoc</id><phase>verify</phase><goals><goal>jar</goal></goals></execution></executions>
+          <executions><execution><id>javadoc</id><phase>${lint.phase}</phase><goals><goal>jar</goal></goals></execution></executions>
           <configuration>
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
@@ -167,7 +170,7 @@
         <plugin>
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
           <executions>
-            <execution><id>image</id><phase>package</phase><goals><goal>${image.goal}</goal></goals></execution>
+            <execution><id>image</id><phase>${image.phase}</phase><goals><goal>${image.goal}</goal></goals></execution>
           </executions>
           <dependencies>
             <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-layer-filter-extension-maven</artifactId><version>0.3.0</version></dependency>
@@ -234,27 +237,13 @@
             <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xlint:all,-processing,-serial,-options</arg>
-                <arg>-Werror</arg>
-                <arg>${test.compiler.checks}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.5</version>
         <configuration>
-          <argLine>${test.jvm} ${test.campaign}</argLine>
+          <argLine>${test.jvm} ${test.length}</argLine>
           <skipTests>${skipUTs}</skipTests>
           <trimStackTrace>false</trimStackTrace>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -288,33 +277,58 @@
           </java>
         </configuration>
         <executions>
-          <execution><id>format</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
+          <execution><id>format</id><phase>${lint.phase}</phase><goals><goal>check</goal></goals></execution>
         </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Also a real Kubernetes, and real processes with rarer faults, as CI: ./mvnw verify -Pfaults. -->
+    <!-- The checks of CI that are no tests: ./mvnw clean verify -Plint -DskipTests. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <lint.phase>verify</lint.phase>
+        <compiler.checks>${errorprone.checks}</compiler.checks>
+      </properties>
+    </profile>
+    <!-- The command for machines without this checkout: ./mvnw package -Parchive. -->
+    <profile>
+      <id>archive</id>
+      <properties><archive.phase>package</archive.phase></properties>
+    </profile>
+    <!-- Container images as files: ./mvnw package -Pimages. -->
+    <profile>
+      <id>images</id>
+      <properties><image.phase>package</image.phase></properties>
+    </profile>
+    <!-- What CI runs: the three profiles above, all seeds, faults of real processes, and a real Kubernetes. -->
     <profile>
       <id>faults</id>
       <properties>
+        <lint.phase>verify</lint.phase>
+        <compiler.checks>${errorprone.checks}</compiler.checks>
+        <archive.phase>package</archive.phase>
+        <image.phase>package</image.phase>
+        <old-libraries.phase>test</old-libraries.phase>
         <excludedGroups>long</excludedGroups>
-        <test.campaign/>
-        <test.compiler.checks>${compiler.checks}</test.compiler.checks>
+        <test.length/>
+        <test.leaks>paranoid</test.leaks>
       </properties>
     </profile>
-    <!-- All tests, also long campaigns, repetitions and measurements: ./mvnw verify -Plong. -->
+    <!-- All tests, also campaigns, mutants and measurements: ./mvnw verify -Plong. -->
     <profile>
       <id>long</id>
       <properties>
+        <archive.phase>package</archive.phase>
+        <image.phase>package</image.phase>
+        <old-libraries.phase>test</old-libraries.phase>
         <excludedGroups/>
-        <test.campaign>-Dsim.minutes=10</test.campaign>
+        <test.length>-Dsim.minutes=10</test.length>
         <test.seconds>7200</test.seconds>
         <test.compiler>4</test.compiler>
       </properties>
     </profile>
-    <!-- Container images as files: ./mvnw package -Pimages. The environment that names a base image wants them, too. -->
     <profile>
       <id>image-base</id>
       <activation><property><name>env.STATOR_IMAGE_BASE</name></property></activation>

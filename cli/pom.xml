@@ -10,9 +10,6 @@
   <artifactId>stator-cli</artifactId>
   <name>Stator cli</name>
   <description>The stator command: a local cluster from a manifest, and a client for any cluster.</description>
-  <properties>
-    <stator.archive.skip>false</stator.archive.skip>
-  </properties>
   <dependencies>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-ring</artifactId></dependency>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-node</artifactId></dependency>
@@ -102,10 +99,9 @@
           <execution>
             <!-- The program for machines without this checkout. The launcher finds the same folders in both. -->
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${archive.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <skip>${stator.archive.skip}</skip>
               <target>
                 <!-- It runs on Linux with glibc and on macOS, each on x86-64 and arm64. -->
                 <property name="smaller" location="${project.build.directory}/smaller"/>
@@ -134,35 +130,25 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <configuration>
+          <container>
+            <mainClass>dev.stator.cli.Main</mainClass>
+            <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
+            <jvmFlags>
+              <flag>-Xmx384m</flag>
+              <flag>-Xmn64m</flag>
+              <flag>-XX:+UseSerialGC</flag>
+              <flag>-XX:+ExitOnOutOfMemoryError</flag>
+              <flag>-Dio.netty.jfr.enabled=false</flag>
+              <flag>--enable-native-access=ALL-UNNAMED</flag>
+              <flag>--sun-misc-unsafe-memory-access=allow</flag>
+            </jvmFlags>
+          </container>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>images</id>
-      <activation><property><name>env.STATOR_IMAGE_BASE</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-maven-plugin</artifactId>
-            <configuration>
-              <container>
-                <mainClass>dev.stator.cli.Main</mainClass>
-                <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
-                <jvmFlags>
-                  <flag>-Xmx384m</flag>
-                  <flag>-Xmn64m</flag>
-                  <flag>-XX:+UseSerialGC</flag>
-                  <flag>-XX:+ExitOnOutOfMemoryError</flag>
-                  <flag>-Dio.netty.jfr.enabled=false</flag>
-                  <flag>--enable-native-access=ALL-UNNAMED</flag>
-                  <flag>--sun-misc-unsafe-memory-access=allow</flag>
-                </jvmFlags>
-              </container>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

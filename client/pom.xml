@@ -37,6 +37,7 @@
           <!-- Applications on Spring Boot 3 run the client with its libraries. These are the oldest, those of 3.0. -->
           <execution>
             <id>spring-boot-3</id>
+            <phase>${old-libraries.phase}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
               <includes><include>StatorClientTest</include><include>ConnectionsTest</include></includes>

@@ -58,54 +58,44 @@
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>rocksdb-for-linux</id>
+            <phase>${image.phase}</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <zip destfile="${project.build.directory}/image/app/rocksdbjni.jar" level="1">
+                  <zipfileset src="${org.rocksdb:rocksdbjni:jar}" includes="META-INF/**,org/**,*-linux64.so,*-linux-aarch64.so"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <configuration>
+          <extraDirectories><paths>${project.build.directory}/image</paths></extraDirectories>
+          <container>
+            <mainClass>dev.stator.node.NodeMain</mainClass>
+            <extraClasspath><entry>/app/rocksdbjni.jar</entry></extraClasspath>
+            <ports><port>8443</port><port>7000</port><port>9090</port></ports>
+            <jvmFlags>
+              <!-- What holds wherever the image runs; the operator adds what follows from the container's limits. -->
+              <flag>-XX:MaxRAMPercentage=40</flag>
+              <flag>-Xss512k</flag>
+              <flag>-XX:+ExitOnOutOfMemoryError</flag>
+              <flag>--enable-native-access=ALL-UNNAMED</flag>
+              <flag>--sun-misc-unsafe-memory-access=allow</flag>
+            </jvmFlags>
+          </container>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>images</id>
-      <activation><property><name>env.STATOR_IMAGE_BASE</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>rocksdb-for-linux</id>
-                <phase>prepare-package</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <zip destfile="${project.build.directory}/image/app/rocksdbjni.jar" level="1">
-                      <zipfileset src="${org.rocksdb:rocksdbjni:jar}" includes="META-INF/**,org/**,*-linux64.so,*-linux-aarch64.so"/>
-                    </zip>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-maven-plugin</artifactId>
-            <configuration>
-              <extraDirectories><paths>${project.build.directory}/image</paths></extraDirectories>
-              <container>
-                <mainClass>dev.stator.node.NodeMain</mainClass>
-                <extraClasspath><entry>/app/rocksdbjni.jar</entry></extraClasspath>
-                <ports><port>8443</port><port>7000</port><port>9090</port></ports>
-                <jvmFlags>
-                  <!-- What holds wherever the image runs; the operator adds what follows from the container's limits. -->
-                  <flag>-XX:MaxRAMPercentage=40</flag>
-                  <flag>-Xss512k</flag>
-                  <flag>-XX:+ExitOnOutOfMemoryError</flag>
-                  <flag>--enable-native-access=ALL-UNNAMED</flag>
-                  <flag>--sun-misc-unsafe-memory-access=allow</flag>
-                </jvmFlags>
-              </container>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

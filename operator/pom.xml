@@ -74,40 +74,30 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <configuration>
+          <container>
+            <mainClass>dev.stator.operator.OperatorMain</mainClass>
+            <ports><port>8080</port></ports>
+            <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
+            <jvmFlags>
+              <flag>-Dlogback.configurationFile=dev/stator/operator/log.xml</flag>
+              <flag>-Xms24m</flag>
+              <flag>-XX:MaxRAMPercentage=50</flag>
+              <flag>-XX:+UseSerialGC</flag>
+              <flag>-XX:MinHeapFreeRatio=10</flag>
+              <flag>-XX:MaxHeapFreeRatio=30</flag>
+              <!-- It works seldom and should be small: no second compiler, no arena of malloc for every thread. -->
+              <flag>-XX:TieredStopAtLevel=1</flag>
+              <flag>-XX:ReservedCodeCacheSize=48m</flag>
+              <flag>-Xss512k</flag>
+              <flag>-XX:+ExitOnOutOfMemoryError</flag>
+            </jvmFlags>
+          </container>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>images</id>
-      <activation><property><name>env.STATOR_IMAGE_BASE</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-maven-plugin</artifactId>
-            <configuration>
-              <container>
-                <mainClass>dev.stator.operator.OperatorMain</mainClass>
-                <ports><port>8080</port></ports>
-                <environment><MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX></environment>
-                <jvmFlags>
-                  <flag>-Dlogback.configurationFile=dev/stator/operator/log.xml</flag>
-                  <flag>-Xms24m</flag>
-                  <flag>-XX:MaxRAMPercentage=50</flag>
-                  <flag>-XX:+UseSerialGC</flag>
-                  <flag>-XX:MinHeapFreeRatio=10</flag>
-                  <flag>-XX:MaxHeapFreeRatio=30</flag>
-                  <!-- It works seldom and should be small: no second compiler, no arena of malloc for every thread. -->
-                  <flag>-XX:TieredStopAtLevel=1</flag>
-                  <flag>-XX:ReservedCodeCacheSize=48m</flag>
-                  <flag>-Xss512k</flag>
-                  <flag>-XX:+ExitOnOutOfMemoryError</flag>
-                </jvmFlags>
-              </container>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -23,6 +23,6 @@ final class Archive {
                 return directory.resolve(archive.getFileName().toString().replace(SUFFIX, ""));
             }
         }
-        throw new AssertionError("no archive in " + target + ": ./mvnw package");
+        throw new AssertionError("no archive in " + target + ": ./mvnw package -Parchive");
     }
 }

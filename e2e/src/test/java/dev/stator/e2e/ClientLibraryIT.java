@@ -36,7 +36,7 @@ class ClientLibraryIT {
         Path repository = directory.resolve("repository");
         // New artifacts go to the folder "repository". Libraries come from the user's own Maven repository.
         String maven = " -q -B -ntp -Dmaven.repo.local=" + repository + " -Dmaven.repo.local.tail="
-                + System.getProperty("user.home") + "/.m2/repository -Dcompiler.checks=-Xdiags:compact";
+                + System.getProperty("user.home") + "/.m2/repository";
         String version = first(VERSION, Files.readString(root.resolve("pom.xml")));
         Files.writeString(
                 project.resolve("pom.xml"), pom(first(DEPENDENCY, docs).replace("VERSION", version)));
@@ -59,7 +59,7 @@ class ClientLibraryIT {
             assertThat(run.orFail().out()).isEqualTo("milk\n");
         }
         Path installed = repository.resolve("dev/stator/stator-client/" + version + "/stator-client-" + version);
-        for (String suffix : new String[] {".jar", "-sources.jar", "-javadoc.jar"}) {
+        for (String suffix : new String[] {".jar", "-sources.jar"}) {
             assertThat(Path.of(installed + suffix)).isNotEmptyFile();
         }
     }
