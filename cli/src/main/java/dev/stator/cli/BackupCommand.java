@@ -105,19 +105,19 @@ final class BackupCommand extends Subcommand {
         }
     }
 
-    private Backup.Order order() throws Misuse {
+    private Backup.Order order() throws UsageException {
         if (lists && (name != null || keep != null || share != null || owner != null)) {
-            throw new Misuse("--list writes no backup, so it takes no --name, --keep, --share or --owner");
+            throw new UsageException("--list writes no backup, so it takes no --name, --keep, --share or --owner");
         } else if (json && !lists) {
-            throw new Misuse("--json needs --list");
+            throw new UsageException("--json needs --list");
         } else if (keep != null && keep < 1) {
-            throw new Misuse("--keep must be at least 1, not " + keep);
+            throw new UsageException("--keep must be at least 1, not " + keep);
         } else if (owner != null && owner.isBlank()) {
-            throw new Misuse("--owner is empty");
+            throw new UsageException("--owner is empty");
         } else if (resumes && name == null) {
-            throw new Misuse("--resume needs the --name of the backup");
+            throw new UsageException("--resume needs the --name of the backup");
         } else if (share != null && name == null) {
-            throw new Misuse("--share needs --name, so that all processes write the same backup");
+            throw new UsageException("--share needs --name, so that all processes write the same backup");
         }
         try {
             return new Backup.Order(
@@ -127,25 +127,25 @@ final class BackupCommand extends Subcommand {
                     Optional.ofNullable(share).map(Share::parse),
                     resumes);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
     /** A shell adds a slash when it completes the name of a folder. */
-    static Optional<String> name(@Nullable String text) throws Misuse {
+    static Optional<String> name(@Nullable String text) throws UsageException {
         try {
             return Optional.ofNullable(text)
                     .map(given -> BackupNames.requireValid(given.strip().replaceFirst("/+$", "")));
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
-    static Destination destination(String place) throws IOException, Misuse {
+    static Destination destination(String place) throws IOException, UsageException {
         try {
             return Destination.of(place);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 }

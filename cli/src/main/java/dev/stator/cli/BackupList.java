@@ -2,10 +2,10 @@ package dev.stator.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.stator.cli.backup.Counts;
+import dev.stator.cli.backup.CountText;
 import dev.stator.cli.backup.Header;
 import dev.stator.cli.backup.Summary;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,24 +19,26 @@ final class BackupList {
         if (backups.isEmpty()) {
             terminal.warn("there is no backup in " + place);
         } else if (asJson) {
-            backups.forEach(
-                    backup -> terminal.out().println(Shown.json(json(backup).toString())));
+            backups.forEach(backup ->
+                    terminal.out().println(PrintableText.json(json(backup).toString())));
         } else {
             Table table = new Table("NAME", "STORE", "CLUSTER-ID", "BEGAN", "KEYS", "SIZE", "STATE");
             for (Summary backup : backups) {
                 table.row(
-                        Shown.all(backup.name()),
-                        Shown.all(backup.header().map(Header::store).orElse("-")),
-                        Shown.all(backup.header()
+                        PrintableText.all(backup.name()),
+                        PrintableText.all(backup.header().map(Header::store).orElse("-")),
+                        PrintableText.all(backup.header()
                                 .map(header -> header.clusterId().split("-", 2)[0])
                                 .orElse("-")),
                         backup.header()
-                                .map(header -> Counts.time(header.began()))
+                                .map(header -> CountText.time(header.began()))
                                 .orElse("-"),
                         backup.contents()
                                 .map(all -> String.format(Locale.ROOT, "%,d", all.keys()))
                                 .orElse("-"),
-                        backup.contents().map(all -> Counts.bytes(all.bytes())).orElse("-"),
+                        backup.contents()
+                                .map(all -> CountText.bytes(all.bytes()))
+                                .orElse("-"),
                         state(backup) + remark(backup));
             }
             table.print(terminal.out());
@@ -60,7 +62,7 @@ final class BackupList {
 
     private static String remark(Summary backup) {
         return backup.problem()
-                .map(fault -> ": " + Shown.all(fault))
+                .map(fault -> ": " + PrintableText.all(fault))
                 .or(() -> backup.warnings().stream().findFirst().map(reason -> ", but may lack writes: " + reason))
                 .orElse("");
     }

@@ -124,7 +124,7 @@ final class BenchCommand extends Subcommand {
         try {
             plan = new Overload.Plan(threads, factor, seconds, OVERLOAD_SECONDS, records, valueBytes, seed);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
         ClientConfig config = store.config();
         ScheduledExecutorService pauses = Executors.newSingleThreadScheduledExecutor();
@@ -159,7 +159,7 @@ final class BenchCommand extends Subcommand {
         terminal().err().println("Not all " + what + " are deleted: stator delete --prefix " + BenchKeys.PREFIX);
     }
 
-    private Bench.Plan plan() throws Misuse {
+    private Bench.Plan plan() throws UsageException {
         try {
             Workload mix = Workload.of(workload);
             return new Bench.Plan(
@@ -171,7 +171,7 @@ final class BenchCommand extends Subcommand {
                     valueBytes,
                     seed);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.stator.cli;
 
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.PrefixDelete;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
@@ -52,15 +52,15 @@ final class DeleteCommand extends Subcommand {
         WriteOptions how = options.asked();
         if (prefix == null) {
             if (keys.isEmpty()) {
-                throw new Misuse("give a KEY, or --prefix P");
+                throw new UsageException("give a KEY, or --prefix P");
             }
             return delete(how);
         }
         if (!keys.isEmpty() || how.context().isPresent()) {
-            throw new Misuse("--prefix cannot be combined with KEY or --context");
+            throw new UsageException("--prefix cannot be combined with KEY or --context");
         }
         if (prefix.isEmpty()) { // it mostly comes from an unset variable
-            throw new Misuse("--prefix is empty and would delete all keys");
+            throw new UsageException("--prefix is empty and would delete all keys");
         }
         Keys.of(prefix); // as long as a key at most
         try (StatorClient client = store.patientClient()) {
@@ -71,7 +71,7 @@ final class DeleteCommand extends Subcommand {
 
     private int delete(WriteOptions how) throws Exception {
         if (keys.size() > 1 && options.isOfOneKey()) {
-            throw new Misuse("--context is for one KEY");
+            throw new UsageException("--context is for one KEY");
         }
         List<KeyArgument> wanted = KeyArgument.all(keys);
         try (StatorClient client = store.client()) {
@@ -88,7 +88,7 @@ final class DeleteCommand extends Subcommand {
         long count = work.count();
         terminal().endProgress();
         if (count > 0 && !isConfirmed) {
-            confirm(Keys.counted(count) + " begin" + (count == 1 ? "s" : "") + " with " + Shown.quoted(wanted));
+            confirm(Keys.counted(count) + " begin" + (count == 1 ? "s" : "") + " with " + PrintableText.quoted(wanted));
         }
         BatchReport report = work.run(count);
         terminal().endProgress();

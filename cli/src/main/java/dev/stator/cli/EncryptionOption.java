@@ -1,8 +1,8 @@
 package dev.stator.cli;
 
 import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Destinations;
 import dev.stator.cli.backup.Encryption;
-import dev.stator.cli.backup.Places;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +25,17 @@ final class EncryptionOption {
             description = "The ID, ARN or alias of the key for aws:kms (default: AWS_S3_SSE_KMS_KEY_ID).")
     private @Nullable String keyId;
 
-    Destination destinationToWrite(String place) throws IOException, Misuse {
+    Destination destinationToWrite(String place) throws IOException, UsageException {
         if (algorithm != null && algorithm.isBlank()) {
-            throw new Misuse("--sse is empty");
+            throw new UsageException("--sse is empty");
         } else if (keyId != null && keyId.isBlank()) {
-            throw new Misuse("--sse-kms-key-id is empty");
+            throw new UsageException("--sse-kms-key-id is empty");
         }
         try {
-            return Places.toWrite(place, new Encryption(Optional.ofNullable(algorithm), Optional.ofNullable(keyId)));
+            return Destinations.toWrite(
+                    place, new Encryption(Optional.ofNullable(algorithm), Optional.ofNullable(keyId)));
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 }

@@ -68,14 +68,14 @@ final class ExportCommand extends Subcommand {
     }
 
     /** Returns the file to write; empty for standard output. */
-    private Optional<Path> target() throws Misuse {
+    private Optional<Path> target() throws UsageException {
         try {
             return Optional.ofNullable(file)
                     .filter(text -> !text.strip().matches("-|/dev/stdout"))
                     .map(text -> LocalPaths.parse(
                             text, "file", "An export goes to a local file, or to standard output for a pipe."));
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 

@@ -48,9 +48,9 @@ final class GatewayOption {
         return tokenFile != null || !headers.isEmpty() || headerFile != null || certificate != null || key != null;
     }
 
-    ClientConfig addedTo(ClientConfig plain) throws Failure, Misuse {
+    ClientConfig addedTo(ClientConfig plain) throws Failure, UsageException {
         if (key != null && certificate == null) {
-            throw new Misuse("--key is the private key of --cert FILE, which is missing");
+            throw new UsageException("--key is the private key of --cert FILE, which is missing");
         }
         ClientConfig config = withHeaderFile(withHeaders(withToken(plain)));
         if (certificate == null) {
@@ -74,20 +74,20 @@ final class GatewayOption {
         return token.strip().replaceFirst("(?i)^bearer +", "");
     }
 
-    private ClientConfig withHeaders(ClientConfig plain) throws Misuse {
+    private ClientConfig withHeaders(ClientConfig plain) throws UsageException {
         ClientConfig config = plain;
         for (String header : headers) {
             String[] parts = header.split(":", 2);
             if (parts.length < 2) {
-                throw new Misuse("--header must be like 'X-Tenant: shop'");
+                throw new UsageException("--header must be like 'X-Tenant: shop'");
             }
             try {
                 config = config.withHeader(parts[0].strip(), () -> parts[1]);
             } catch (IllegalArgumentException e) {
-                throw new Misuse("--header: " + e.getMessage());
+                throw new UsageException("--header: " + e.getMessage());
             }
             if (SECRET_NAME.matcher(parts[0]).matches()) {
-                throw new Misuse("--header would show " + parts[0].strip() + " in the list of processes: use "
+                throw new UsageException("--header would show " + parts[0].strip() + " in the list of processes: use "
                         + "--token-file FILE, " + TOKEN_VARIABLE + " or --header-file FILE");
             }
         }

@@ -3,7 +3,7 @@ package dev.stator.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.Context;
 import dev.stator.client.ReadResult;
@@ -77,7 +77,7 @@ final class GetCommand extends Subcommand {
             out = null;
         }
         if (isOfSeveral() && (showsContext || out != null)) {
-            throw new Misuse("--context and --out are for one KEY");
+            throw new UsageException("--context and --out are for one KEY");
         }
         List<KeyArgument> wanted = KeyArgument.all(keys);
         try (StatorClient client = store.client()) {
@@ -144,10 +144,11 @@ final class GetCommand extends Subcommand {
             }
             terminal()
                     .err()
-                    .println("stator: " + Shown.quoted(key) + (missing.deleted() ? " was deleted" : " has no value"));
+                    .println("stator: " + PrintableText.quoted(key)
+                            + (missing.deleted() ? " was deleted" : " has no value"));
             return Main.NOT_FOUND;
         } else if (result instanceof ReadResult.Failed failed) {
-            throw new Failure((isOfSeveral() ? Shown.quoted(key) + ": " : "") + failed.reason());
+            throw new Failure((isOfSeveral() ? PrintableText.quoted(key) + ": " : "") + failed.reason());
         }
         throw new IllegalStateException("no such result: " + result);
     }

@@ -1,7 +1,7 @@
 package dev.stator.cli;
 
 import dev.stator.cli.data.KeyNames;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param decoded the other key that has this name
  */
 record KeyArgument(String word, Key typed, Optional<Key> decoded) {
-    static List<KeyArgument> all(List<String> words) throws Misuse {
+    static List<KeyArgument> all(List<String> words) throws UsageException {
         List<KeyArgument> all = new ArrayList<>();
         for (String word : words) {
             Optional<Key> decoded = KeyNames.decoded(word);
@@ -32,11 +32,11 @@ record KeyArgument(String word, Key typed, Optional<Key> decoded) {
     }
 
     /** Returns the key of a command that also takes keys without a value, and so cannot tell which one is meant. */
-    static Key asTyped(String word, Terminal terminal) throws Misuse {
+    static Key asTyped(String word, Terminal terminal) throws UsageException {
         Key key = Keys.of(word);
         if (KeyNames.decoded(word).isPresent()) {
-            terminal.warn("the key " + Shown.quoted(word) + " is taken as it is typed; only get and delete decode the"
-                    + " names that 'stator keys' prints");
+            terminal.warn("the key " + PrintableText.quoted(word)
+                    + " is taken as it is typed; only get and delete decode the" + " names that 'stator keys' prints");
         }
         return key;
     }
@@ -49,14 +49,15 @@ record KeyArgument(String word, Key typed, Optional<Key> decoded) {
         if (!hasValue(client, typed)) {
             return decoded.get();
         }
-        terminal.warn("two keys have the name " + Shown.quoted(word) + "; this is the one with these very characters");
+        terminal.warn("two keys have the name " + PrintableText.quoted(word)
+                + "; this is the one with these very characters");
         return typed;
     }
 
     private boolean hasValue(StatorClient client, Key key) throws Failure, InterruptedException {
         ReadResult read = client.blocking().get(key);
         if (read instanceof ReadResult.Failed failed) {
-            throw new Failure("cannot tell which key " + Shown.quoted(word) + " names: " + failed.reason());
+            throw new Failure("cannot tell which key " + PrintableText.quoted(word) + " names: " + failed.reason());
         }
         return !(read instanceof ReadResult.NotFound);
     }

@@ -12,18 +12,18 @@ final class Keys {
 
     private Keys() {}
 
-    static Key of(String text) throws Misuse {
+    static Key of(String text) throws UsageException {
         requireReadable("the key", text);
         try {
             return Key.of(text);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
-    static void requireReadable(String what, String text) throws Misuse {
+    static void requireReadable(String what, String text) throws UsageException {
         if (text.indexOf(UNREADABLE) >= 0) {
-            throw new Misuse(what + " is not text in UTF-8, or the locale does not use UTF-8");
+            throw new UsageException(what + " is not text in UTF-8, or the locale does not use UTF-8");
         }
     }
 

@@ -42,31 +42,31 @@ final class LinkedStart {
      * @param links the value of {@code --links}
      * @param given the manifest of {@code --file}, for stores that do not exist yet
      */
-    LinkedStart(String links, Optional<String> given, DataOption data, PrintStream out) throws Failure, Misuse {
+    LinkedStart(String links, Optional<String> given, DataOption data, PrintStream out) throws Failure, UsageException {
         this.out = out;
         String usual = given.orElseGet(Manifest::exampleYaml);
         String prefix = ManifestOption.ofRunning(usual).getMetadata().getName() + "-";
         String[] words = links.split(",", -1);
         if (words.length < 2 || words.length > STORES_MAX) {
-            throw new Misuse("--links needs 2 to " + STORES_MAX + " names, such as eu,us");
+            throw new UsageException("--links needs 2 to " + STORES_MAX + " names, such as eu,us");
         }
         Set<String> names = new HashSet<>();
         Set<Path> roots = new HashSet<>();
         for (String word : words) {
             if (!word.matches("[a-z]([-a-z0-9]{0,28}[a-z0-9])?(=.+)?")) {
-                throw new Misuse("--links: '" + word + "' is not a name of at most 30 characters (a-z, 0-9, -)"
+                throw new UsageException("--links: '" + word + "' is not a name of at most 30 characters (a-z, 0-9, -)"
                         + " that starts with a letter");
             }
             String[] parts = word.split("=", 2);
             ClusterDirectory directory =
                     parts.length == 2 ? new ClusterDirectory(Path.of(parts[1])) : data.below(prefix + word);
             if (!names.add(parts[0]) || !roots.add(directory.realPath())) {
-                throw new Misuse("--links names a store twice: '" + word + "'");
+                throw new UsageException("--links names a store twice: '" + word + "'");
             }
             boolean isRunning = LocalCommands.isRunning(directory);
             Optional<String> own = LocalCommands.manifest(directory);
             if (parts.length == 2 && own.isEmpty()) {
-                throw new Misuse("--links: there is no store in " + directory.root());
+                throw new UsageException("--links: there is no store in " + directory.root());
             }
             String yaml = own.orElse(usual);
             stores.add(new LocalLinks.Store(parts[0], directory, ManifestOption.parse(yaml), isRunning));
@@ -85,7 +85,7 @@ final class LinkedStart {
             out.println(store.name() + (yaml == null ? " runs already" : " starts") + " in "
                     + store.directory().root());
             if (yaml != null) {
-                Detached.start(store.directory(), yaml, out, supervisors::add);
+                DetachedSupervisor.start(store.directory(), yaml, out, supervisors::add);
             }
         }
         awaitLinks(areOriginals);

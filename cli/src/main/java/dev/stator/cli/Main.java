@@ -1,7 +1,7 @@
 package dev.stator.cli;
 
 import dev.stator.cli.data.ListingFailed;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -101,7 +101,7 @@ public final class Main implements Callable<Integer> {
         try {
             return Charset.forName(name.equalsIgnoreCase("macintosh") ? "x-MacRoman" : name);
         } catch (IllegalArgumentException e) {
-            throw new CommandLine.TypeConversionException("there is no encoding " + Shown.quoted(name)
+            throw new CommandLine.TypeConversionException("there is no encoding " + PrintableText.quoted(name)
                     + "; common ones are UTF-8, UTF-16LE, windows-1252, ISO-8859-15, macintosh and Shift_JIS");
         }
     }
@@ -161,7 +161,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private static int failed(CommandLine command, Exception failure) throws Exception {
-        if (failure instanceof Misuse) {
+        if (failure instanceof UsageException) {
             return misused(command, String.valueOf(failure.getMessage()));
         }
         if (failure instanceof Failure || failure instanceof ListingFailed) {

@@ -83,7 +83,7 @@ final class PutCommand extends Subcommand {
         }
         Key wanted = KeyArgument.asTyped(key, terminal());
         if (!more.isEmpty()) {
-            throw new Misuse(UnknownWord.unexpected(more.get(0)));
+            throw new UsageException(UnknownWord.unexpected(more.get(0)));
         }
         if (value != null) {
             Keys.requireReadable("VALUE (-f FILE and - take any bytes)", value);
@@ -104,9 +104,9 @@ final class PutCommand extends Subcommand {
         }
     }
 
-    private Map<Key, String> pairs() throws Misuse {
+    private Map<Key, String> pairs() throws UsageException {
         if (file != null || options.isOfOneKey()) {
-            throw new Misuse("-f and --context are for one KEY, not for --pairs");
+            throw new UsageException("-f and --context are for one KEY, not for --pairs");
         }
         List<String> words = new ArrayList<>(List.of(key));
         Stream.ofNullable(value).forEach(words::add);
@@ -115,7 +115,7 @@ final class PutCommand extends Subcommand {
         for (String word : words) {
             int end = word.indexOf('=');
             if (end < 0) {
-                throw new Misuse("--pairs takes KEY=VALUE, not '" + word + "'");
+                throw new UsageException("--pairs takes KEY=VALUE, not '" + word + "'");
             }
             Keys.requireReadable("VALUE", word);
             pairs.put(KeyArgument.asTyped(word.substring(0, end), terminal()), word.substring(end + 1));
@@ -123,27 +123,27 @@ final class PutCommand extends Subcommand {
         return pairs;
     }
 
-    private WriteOptions how() throws Misuse {
+    private WriteOptions how() throws UsageException {
         try {
             WriteOptions how = options.asked().withContentType(contentType);
             return ttl == null ? how : how.withTtl(lifetime(ttl));
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
-    private static Duration lifetime(String text) throws Misuse {
+    private static Duration lifetime(String text) throws UsageException {
         Duration lifetime = Durations.parse(text)
-                .orElseThrow(() -> new Misuse("--ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'"));
+                .orElseThrow(() -> new UsageException("--ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'"));
         if (lifetime.compareTo(TTL_MIN) < 0 || lifetime.compareTo(TTL_MAX) > 0) {
-            throw new Misuse("--ttl must be from 1s to 3650d (ten years), not '" + text + "'");
+            throw new UsageException("--ttl must be from 1s to 3650d (ten years), not '" + text + "'");
         }
         return lifetime;
     }
 
-    private byte[] bytes() throws Failure, Misuse {
+    private byte[] bytes() throws Failure, UsageException {
         if ((value == null) == (file == null)) {
-            throw new Misuse("give one of VALUE, -f FILE, and - for standard input");
+            throw new UsageException("give one of VALUE, -f FILE, and - for standard input");
         }
         try {
             if (isFromInput()) {

@@ -1,6 +1,6 @@
 package dev.stator.cli;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,7 +41,7 @@ final class RepeatedCommand {
     static String quoted(String word) {
         if (word.matches("[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*")) {
             return word;
-        } else if (Shown.all(word).equals(word) && !word.contains("stator ")) { // messages rewrite 'stator ...'
+        } else if (PrintableText.all(word).equals(word) && !word.contains("stator ")) { // messages rewrite 'stator ...'
             return "'" + word.replace("'", "'\\''") + "'";
         }
         StringBuilder escaped = new StringBuilder("$'");

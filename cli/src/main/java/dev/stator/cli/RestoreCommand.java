@@ -1,7 +1,7 @@
 package dev.stator.cli;
 
+import dev.stator.cli.backup.BackupChoice;
 import dev.stator.cli.backup.BackupNames;
-import dev.stator.cli.backup.Choice;
 import dev.stator.cli.backup.Destination;
 import dev.stator.cli.backup.LinkCheck;
 import dev.stator.cli.backup.Restore;
@@ -9,7 +9,7 @@ import dev.stator.cli.backup.Share;
 import dev.stator.cli.backup.Target;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.Import;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.data.Times;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
@@ -104,14 +104,14 @@ final class RestoreCommand extends Subcommand {
         JobMessages messages = new JobMessages(terminal());
         try (Destination destination = BackupCommand.destination(place)) {
             if (verifies) {
-                Choice choice = new Choice(named, limit, Optional.empty());
+                BackupChoice choice = new BackupChoice(named, limit, Optional.empty());
                 verify(Restore.of(destination, choice, order, messages), messages);
                 return 0;
             }
             try (StatorClient client = store.patientClient()) {
                 Target target = Target.of(client);
                 Restore restore =
-                        Restore.of(destination, new Choice(named, limit, Optional.of(target)), order, messages);
+                        Restore.of(destination, new BackupChoice(named, limit, Optional.of(target)), order, messages);
                 String command = commandFor(restore, destination);
                 messages.say("restoring " + restore.description());
                 messages.say(REPEATS + command);
@@ -129,29 +129,31 @@ final class RestoreCommand extends Subcommand {
         }
     }
 
-    private Optional<Instant> before() throws Misuse {
+    private Optional<Instant> before() throws UsageException {
         if (before == null) {
             return Optional.empty();
         } else if (name != null) {
-            throw new Misuse("give --name or --before, not both");
+            throw new UsageException("give --name or --before, not both");
         }
         String text = before;
         return Optional.of(Times.parse(text)
-                .orElseThrow(() -> new Misuse(
-                        "--before must be a time with its zone, as 2026-01-31T14:00Z, not " + Shown.quoted(text))));
+                .orElseThrow(
+                        () -> new UsageException("--before must be a time with its zone, as 2026-01-31T14:00Z, not "
+                                + PrintableText.quoted(text))));
     }
 
-    private Restore.Order order() throws Misuse {
+    private Restore.Order order() throws UsageException {
         if (verifies && replaces) {
-            throw new Misuse("--verify writes nothing, so it takes no --replace");
+            throw new UsageException("--verify writes nothing, so it takes no --replace");
         } else if (verifies && ignoresLinks) {
-            throw new Misuse("--verify writes nothing, so it takes no --ignore-links");
+            throw new UsageException("--verify writes nothing, so it takes no --ignore-links");
         } else if (share != null && name == null && before == null) {
-            throw new Misuse("--share needs --name or --before, so that all processes read the same backup");
+            throw new UsageException("--share needs --name or --before, so that all processes read the same backup");
         } else if (replaces
                 && prefix.isEmpty()
                 && own.commandLine().getParseResult().hasMatchedOption("--prefix")) {
-            throw new Misuse("--prefix is empty, so --replace would overwrite all keys; leave it out if you mean that");
+            throw new UsageException(
+                    "--prefix is empty, so --replace would overwrite all keys; leave it out if you mean that");
         } else if (!prefix.isEmpty()) {
             Keys.of(prefix);
         }
@@ -159,7 +161,7 @@ final class RestoreCommand extends Subcommand {
             return new Restore.Order(
                     prefix, share == null ? Share.ALL : Share.parse(share), skipsDamaged || verifies, skipsDamaged);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
@@ -200,7 +202,7 @@ final class RestoreCommand extends Subcommand {
         restore.requireWhole();
         restore.end(target);
         if (restore.keysWanted() == 0 && !prefix.isEmpty() && share == null) {
-            messages.warn("no key of the backup begins with " + Shown.quoted(prefix)
+            messages.warn("no key of the backup begins with " + PrintableText.quoted(prefix)
                     + "; if such keys were deleted before it, choose an earlier one with --before or --name");
         }
         if (!target.keepsSiblings() && restore.keysWithSiblings() > 0) {

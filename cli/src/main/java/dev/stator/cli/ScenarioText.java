@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import dev.stator.ring.plan.Scenario;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class ScenarioText {
             Scenario scenario = reading.scenario(JSON.readTree(text));
             return new Read(scenario, reading.unknown);
         } catch (JsonProcessingException e) {
-            throw new Failure("the scenario is not JSON: " + where(e) + Shown.problem(e), e);
+            throw new Failure("the scenario is not JSON: " + where(e) + PrintableText.problem(e), e);
         } catch (IllegalArgumentException e) {
             throw new Failure("the scenario cannot be planned: " + e.getMessage(), e);
         }

@@ -30,11 +30,11 @@ final class StartCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         if (isWipe && isRollbackAccepted) {
-            throw new Misuse(
+            throw new UsageException(
                     "--wipe and --accept-rollback exclude each other: an empty disk has no rollback to accept");
         }
         if (isForced && !isWipe) {
-            throw new Misuse("--force needs --wipe");
+            throw new UsageException("--force needs --wipe");
         }
         if (isWipe) {
             terminal().out().println(LocalCommands.startWiped(data.directory(), node, isForced));

@@ -1,6 +1,6 @@
 package dev.stator.cli;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
@@ -57,19 +57,19 @@ final class StoreOption {
     private DataOption data = new DataOption();
 
     /** Opens a client, which the caller closes. */
-    StatorClient client() throws Failure, Misuse {
+    StatorClient client() throws Failure, UsageException {
         return open(config().withoutRing());
     }
 
     /** Opens a client for work on many keys, which waits through outages and rate limits. The caller closes it. */
-    StatorClient patientClient() throws Failure, Misuse {
+    StatorClient patientClient() throws Failure, UsageException {
         return open(patient(config()));
     }
 
     ClientConfig patient(ClientConfig config) {
         Duration timeouts = config.timeout().multipliedBy(PATIENCE_TIMEOUTS);
-        return config.withPatience(
-                new Patience(timeouts.compareTo(PATIENCE) > 0 ? timeouts : PATIENCE, line -> warn(Shown.all(line))));
+        return config.withPatience(new Patience(
+                timeouts.compareTo(PATIENCE) > 0 ? timeouts : PATIENCE, line -> warn(PrintableText.all(line))));
     }
 
     /** Opens a client, which the caller closes. */
@@ -87,11 +87,11 @@ final class StoreOption {
         }
     }
 
-    ClientConfig config() throws Failure, Misuse {
+    ClientConfig config() throws Failure, UsageException {
         Duration wanted = duration(); // wrong usage is reported before a missing cluster
         if (endpoint == null) {
             if (gateway.isGiven()) {
-                throw new Misuse("the options for a gateway need --endpoint URL");
+                throw new UsageException("the options for a gateway need --endpoint URL");
             }
             ClusterFile cluster = ClusterFile.read(directory());
             List<Address> addresses = new ArrayList<>();
@@ -124,11 +124,11 @@ final class StoreOption {
         ((Subcommand) command.userObject()).terminal().warn(text);
     }
 
-    private static Address address(String text) throws Misuse {
+    private static Address address(String text) throws UsageException {
         try {
             return Address.parse(text);
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
@@ -139,11 +139,11 @@ final class StoreOption {
         return new ClientConfig(addresses, trusted, timeout, 64, true);
     }
 
-    private Duration duration() throws Misuse {
+    private Duration duration() throws UsageException {
         Duration wanted = Durations.parse(timeout)
-                .orElseThrow(() -> new Misuse("--timeout must be like 500ms or 2s, not '" + timeout + "'"));
+                .orElseThrow(() -> new UsageException("--timeout must be like 500ms or 2s, not '" + timeout + "'"));
         if (wanted.isZero() || wanted.compareTo(ClientConfig.TIMEOUT_MAX) > 0) {
-            throw new Misuse("--timeout must be 1ms to 10s, not " + timeout);
+            throw new UsageException("--timeout must be 1ms to 10s, not " + timeout);
         }
         return wanted;
     }

@@ -22,8 +22,8 @@ final class SuperviseCommand extends Subcommand {
                 new ClusterDirectory(data),
                 ManifestOption.parse(TextFile.read(file, terminal().in())),
                 terminal().out()::println);
-        Serving.require(cluster.file());
-        signal.supervise(cluster, () -> terminal().out().println(Detached.SERVING));
+        ServingCheck.require(cluster.file());
+        signal.supervise(cluster, () -> terminal().out().println(DetachedSupervisor.SERVING));
         return 0;
     }
 }

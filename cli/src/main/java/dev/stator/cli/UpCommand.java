@@ -66,7 +66,7 @@ final class UpCommand extends Subcommand {
             return 0;
         }
         if (original) {
-            throw new Misuse("--original needs --links; 'stator status' of the copy shows the whole command");
+            throw new UsageException("--original needs --links; 'stator status' of the copy shows the whole command");
         }
         String yaml;
         KeyValueStore store;
@@ -93,17 +93,17 @@ final class UpCommand extends Subcommand {
     }
 
     private void startDetached(ClusterDirectory directory, String yaml) throws Failure, InterruptedException {
-        String goesOn = "the cluster " + (Detached.hasOwnSession() ? "goes" : "may go") + " on starting; "
+        String goesOn = "the cluster " + (DetachedSupervisor.hasOwnSession() ? "goes" : "may go") + " on starting; "
                 + directory.command("status") + " shows it, and " + directory.command("down") + " stops it";
         try (WarningOnSignal warning = new WarningOnSignal(terminal())) {
-            Detached.start(directory, yaml, terminal().out(), supervisor -> warning.set(goesOn));
+            DetachedSupervisor.start(directory, yaml, terminal().out(), supervisor -> warning.set(goesOn));
         }
     }
 
     private void run(ClusterDirectory directory, KeyValueStore store) throws Failure, InterruptedException {
         StopOnSignal signal = StopOnSignal.install();
         LocalCluster cluster = signal.start(directory, store, terminal().out()::println);
-        Serving.require(cluster.file());
+        ServingCheck.require(cluster.file());
         Welcome.lines(directory, cluster.file(), CurrentProcess.command(), false)
                 .forEach(terminal().out()::println);
         signal.supervise(cluster, () -> {});

@@ -1,6 +1,6 @@
 package dev.stator.cli;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.Context;
 import dev.stator.client.WriteOptions;
@@ -24,12 +24,12 @@ final class WriteOption {
             description = "Replace just the versions that this context has seen. 'stator get --context' prints it.")
     private @Nullable String context;
 
-    WriteOptions asked() throws Misuse {
+    WriteOptions asked() throws UsageException {
         WriteOptions options = sent.map(WriteOptions.PLAIN::withWriteId).orElse(WriteOptions.PLAIN);
         try {
             return context == null ? options : options.withContext(new Context(context));
         } catch (IllegalArgumentException e) {
-            throw Misuse.because(e);
+            throw UsageException.because(e);
         }
     }
 
@@ -47,7 +47,9 @@ final class WriteOption {
         try {
             return report(result);
         } catch (Failure e) {
-            throw key.isEmpty() ? e : new Failure(Shown.quoted(key.get().toString()) + ": " + e.getMessage(), e);
+            throw key.isEmpty()
+                    ? e
+                    : new Failure(PrintableText.quoted(key.get().toString()) + ": " + e.getMessage(), e);
         }
     }
 

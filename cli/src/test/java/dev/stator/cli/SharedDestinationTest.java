@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.cli.backup.Backup;
-import dev.stator.cli.backup.Choice;
+import dev.stator.cli.backup.BackupChoice;
 import dev.stator.cli.backup.Destination;
 import dev.stator.cli.backup.RecordedMessages;
 import dev.stator.cli.backup.Restore;
@@ -141,7 +141,7 @@ class SharedDestinationTest {
         Target cart = new Target("cart", "first", true, List.of());
         return Restore.of(
                         restricted(refused),
-                        new Choice(Optional.empty(), Optional.empty(), Optional.of(cart)),
+                        new BackupChoice(Optional.empty(), Optional.empty(), Optional.of(cart)),
                         new Restore.Order("", Share.ALL, false, false),
                         new RecordedMessages())
                 .folderName();

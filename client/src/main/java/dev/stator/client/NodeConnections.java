@@ -29,16 +29,16 @@ final class NodeConnections {
     record Connection(Channel channel, ChannelHandlerContext context, Exchange exchange) {}
 
     private final Address node;
-    private final Connecting.Means means;
+    private final ConnectionAttempt.ConnectionSetup means;
     private final int max;
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Deque<Waiter> line = new ArrayDeque<>();
     private final List<Channel> open = new ArrayList<>();
-    private final List<Connecting> connecting = new ArrayList<>();
+    private final List<ConnectionAttempt> connecting = new ArrayList<>();
     private @Nullable InetAddress lastAddress;
     private boolean isClosed;
 
-    NodeConnections(Address node, Connecting.Means means, int max) {
+    NodeConnections(Address node, ConnectionAttempt.ConnectionSetup means, int max) {
         this.node = node;
         this.means = means;
         this.max = max;
@@ -97,7 +97,7 @@ final class NodeConnections {
 
     void close() {
         isClosed = true;
-        List.copyOf(connecting).forEach(Connecting::abort);
+        List.copyOf(connecting).forEach(ConnectionAttempt::abort);
         List.copyOf(open).forEach(Channel::close);
         dismiss("the connections are closed");
     }
@@ -109,15 +109,15 @@ final class NodeConnections {
     }
 
     private void connect() {
-        Connecting next = new Connecting(node, means, new Connecting.Listener() {
+        ConnectionAttempt next = new ConnectionAttempt(node, means, new ConnectionAttempt.Listener() {
             @Override
-            public void connected(Connecting self, Channel channel, Exchange exchange) {
+            public void connected(ConnectionAttempt self, Channel channel, Exchange exchange) {
                 connecting.remove(self);
                 established(channel, exchange);
             }
 
             @Override
-            public void failed(Connecting self, Throwable cause) {
+            public void failed(ConnectionAttempt self, Throwable cause) {
                 connecting.remove(self);
                 dismiss(reason(cause));
             }

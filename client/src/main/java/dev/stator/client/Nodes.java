@@ -24,7 +24,7 @@ final class Nodes {
 
     private final Routing routing;
     private final EventLoop loop;
-    private final Connecting.Means means;
+    private final ConnectionAttempt.ConnectionSetup means;
     private final int connectionsPerNode;
     private final Map<Address, NodeConnections> connections = new HashMap<>();
     private final Map<Address, Attempt.Held> holds = new HashMap<>();
@@ -32,7 +32,7 @@ final class Nodes {
     private final Set<Pending> calls = new HashSet<>();
     private boolean isClosed;
 
-    Nodes(Routing routing, Connecting.Means means, int connectionsPerNode) {
+    Nodes(Routing routing, ConnectionAttempt.ConnectionSetup means, int connectionsPerNode) {
         this.routing = routing;
         this.loop = means.loop();
         this.means = means;

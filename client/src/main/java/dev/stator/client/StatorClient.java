@@ -84,7 +84,7 @@ public final class StatorClient implements AutoCloseable {
                 .option(ChannelOption.TCP_NODELAY, true);
         this.nodes = new Nodes(
                 new Routing(config.endpoints()),
-                new Connecting.Means(loop, bootstrap, names, tls),
+                new ConnectionAttempt.ConnectionSetup(loop, bootstrap, names, tls),
                 config.connectionsPerNode());
         Patience patience = config.patience();
         Consumer<String> warn = line -> later(() -> patience.warn().accept(line)); // its exception must end no call

@@ -1,7 +1,7 @@
 package dev.stator.node;
 
 import dev.stator.node.kernel.ClusterEvents;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.wire.Internode;
 import dev.stator.ring.RingState;
@@ -60,7 +60,7 @@ final class ClusterEventLogger implements ClusterEvents {
     }
 
     @Override
-    public void superseded(Life own, Life later) {
+    public void superseded(Generation own, Generation later) {
         onFatal.accept(new IllegalStateException(
                 "a newer process runs on a copy of this node's disk, so this process exits; its generation is " + own
                         + ", the newer generation is " + later));

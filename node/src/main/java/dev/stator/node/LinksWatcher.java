@@ -72,7 +72,7 @@ final class LinksWatcher extends Collector {
     private LinksFile read() throws IOException {
         LinksFile file = LinksFile.parse(
                 Files.readAllBytes(config.links()), config.settings().clusterId(), config.host());
-        return PodAccount.isUnknown(config.links()) ? file.ofCopy(PodAccount.UNKNOWN) : file;
+        return RestoredPodCheck.isUnknown(config.links()) ? file.ofCopy(RestoredPodCheck.UNKNOWN) : file;
     }
 
     private void report(String what) {

@@ -15,14 +15,14 @@ import java.util.function.Consumer;
 final class NettyLoop implements Loop, Timers {
     private final EventLoop eventLoop;
     private final Consumer<Throwable> onBug;
-    private final Lateness lateness;
+    private final LoopLateness lateness;
     private final Map<Long, List<Runnable>> periodic = new HashMap<>(); // by the monotonic time at which they are due
 
     /** @param onBug receives exceptions of tasks; each is a bug after which the process must end */
     NettyLoop(EventLoop eventLoop, Consumer<Throwable> onBug) {
         this.eventLoop = eventLoop;
         this.onBug = onBug;
-        this.lateness = new Lateness(System::nanoTime, eventLoop);
+        this.lateness = new LoopLateness(System::nanoTime, eventLoop);
     }
 
     @Override

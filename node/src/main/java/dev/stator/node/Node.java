@@ -10,7 +10,7 @@ import dev.stator.node.kernel.MembershipStart;
 import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
@@ -21,18 +21,18 @@ import dev.stator.node.rocks.DiskReserve;
 import dev.stator.node.rocks.RocksEngine;
 import dev.stator.node.rocks.RocksOptions;
 import dev.stator.node.rollback.DiskHistory;
-import dev.stator.node.rollback.DoubtAdvice;
 import dev.stator.node.rollback.GatedNetwork;
+import dev.stator.node.rollback.QuarantineAdvice;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TlsContexts;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.node.wire.Internode;
-import dev.stator.node.wire.LocalStore;
+import dev.stator.node.wire.LocalNode;
 import dev.stator.node.wire.Transport;
 import dev.stator.node.wire.WireSettings;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.change.RebalanceSettings;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -72,7 +72,7 @@ final class Node {
 
     private final NodeConfig config;
     private final DataDirectory directory;
-    private final LocalStore self;
+    private final LocalNode self;
     private final RocksEngine engine;
     private final EventLoopGroup loops;
     private final EventLoopGroup adminLoops;
@@ -107,7 +107,7 @@ final class Node {
 
         Clock clock = new SystemClock();
         Endpoint endpoint = new Endpoint(config.host(), config.httpPort(), config.internodePort());
-        self = new LocalStore(config.settings().clusterId(), directory.storeId(), endpoint);
+        self = new LocalNode(config.settings().clusterId(), directory.storeId(), endpoint);
         internode = new Internode(
                 self,
                 WireSettings.DEFAULTS.withQueueBytesMax(capacity.queueBytes(config.shards())),
@@ -119,7 +119,7 @@ final class Node {
                 (thread, bug) -> onFatal.accept(bug));
 
         shards = new ArrayList<>();
-        List<Kernel.Seat> seats = new ArrayList<>();
+        List<Kernel.ShardOnLoop> seats = new ArrayList<>();
         List<Ports> ports = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
         ByteBudget values = new SharedBudget(capacity.valueBytes());
@@ -141,10 +141,10 @@ final class Node {
             Shard shard = new Shard(shardConfig(index), doors);
             shards.add(shard);
             ports.add(doors);
-            seats.add(new Kernel.Seat(shard, loop));
+            seats.add(new Kernel.ShardOnLoop(shard, loop));
         }
         EventExecutor firstLoop = loops.iterator().next();
-        Life life = new Life(directory.countBoot(), new SystemRandomness().bits());
+        Generation life = new Generation(directory.countBoot(), new SystemRandomness().bits());
         kernel = new Kernel(
                 seats,
                 ports.get(0),
@@ -316,7 +316,8 @@ final class Node {
                 .ifPresent(member -> notReady.add(
                         "the ring names this node " + member.endpoint().host()
                                 + ", where its disk was copied from: it waits for the operator's next ring"));
-        Optional<NodeStatus.Doubt> inDoubt = kernel.inDoubt().map(why -> new NodeStatus.Doubt(why, advice(view)));
+        Optional<NodeStatus.Quarantine> inDoubt =
+                kernel.inDoubt().map(why -> new NodeStatus.Quarantine(why, advice(view)));
         if (inDoubt.isPresent()) {
             notReady.add("the node is quarantined: " + inDoubt.get().reason() + "; "
                     + inDoubt.get().advice());
@@ -362,15 +363,15 @@ final class Node {
 
     /** The advice for a store in doubt, which depends on the other members that it can reach. */
     private String advice(Optional<ClusterView> view) {
-        Set<StoreId> heard = new HashSet<>();
+        Set<DiskId> heard = new HashSet<>();
         for (MemberSeen member : kernel.members()) {
             if (member.record().isHeard()) {
                 heard.add(member.record().store());
             }
         }
-        return view.map(now -> DoubtAdvice.of(now, heard, config.settings().writeQuorum())
+        return view.map(now -> QuarantineAdvice.of(now, heard, config.settings().writeQuorum())
                         .text())
-                .orElse(DoubtAdvice.LATER);
+                .orElse(QuarantineAdvice.LATER);
     }
 
     private static String version() {

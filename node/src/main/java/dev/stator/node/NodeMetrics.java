@@ -16,8 +16,8 @@ import dev.stator.node.view.Liveness;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.node.wire.WireCounts;
 import dev.stator.node.wire.WireEvent;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
@@ -149,7 +149,7 @@ final class NodeMetrics extends Collector {
     }
 
     /** Returns the members that may own data: no disk that was replaced, and no node that has left. */
-    private static Set<StoreId> present(ClusterView view) {
+    private static Set<DiskId> present(ClusterView view) {
         return view.ring().members().values().stream()
                 .filter(member -> member.state() != Member.State.LEFT)
                 .map(Member::id)
@@ -163,9 +163,9 @@ final class NodeMetrics extends Collector {
         long slow = 0;
         if (view != null) {
             Map<Liveness, Integer> counts = new EnumMap<>(Liveness.class);
-            Set<StoreId> present = present(view);
+            Set<DiskId> present = present(view);
             boolean slowMarksCount = view.slowMarksCount(present);
-            for (StoreId store : present) {
+            for (DiskId store : present) {
                 counts.merge(view.liveness(store), 1, Integer::sum);
                 slow += slowMarksCount && view.isSlow(store) ? 1 : 0;
             }

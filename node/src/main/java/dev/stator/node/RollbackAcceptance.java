@@ -2,7 +2,7 @@ package dev.stator.node;
 
 import dev.stator.node.rocks.DataDirectory;
 import dev.stator.node.rollback.RollbackControl;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -29,11 +29,11 @@ final class RollbackAcceptance implements RollbackControl {
     }
 
     @Override
-    public void accept(StoreId store, Consumer<Acceptance> then) {
+    public void accept(DiskId store, Consumer<Acceptance> then) {
         disk.execute(() -> then.accept(save(store)));
     }
 
-    private Acceptance save(StoreId store) {
+    private Acceptance save(DiskId store) {
         if (!store.equals(directory.storeId())) {
             return new Acceptance.Refused("this node has disk ID " + directory.storeId());
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.rocks.DataDirectory;
 import dev.stator.node.rollback.RollbackControl.Acceptance;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class RollbackAcceptanceTest {
 
     @Test
     void acceptanceForAnotherStoreIsRefused() {
-        assertThat(accept(new StoreId(1, 2), true))
+        assertThat(accept(new DiskId(1, 2), true))
                 .isEqualTo(new Acceptance.Refused("this node has disk ID " + directory.storeId()));
         assertThat(path.resolve("accept-rollback")).doesNotExist();
     }
@@ -75,7 +75,7 @@ class RollbackAcceptanceTest {
         assertThat(ends).isEmpty();
     }
 
-    private Acceptance accept(StoreId store, boolean isInDoubt) {
+    private Acceptance accept(DiskId store, boolean isInDoubt) {
         List<Acceptance> answers = new ArrayList<>();
         new RollbackAcceptance(directory, () -> isInDoubt, Runnable::run, ends::add).accept(store, answers::add);
         return answers.get(0);

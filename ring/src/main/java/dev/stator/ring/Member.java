@@ -4,7 +4,7 @@ package dev.stator.ring;
  * A disk in the ring, and its node. {@code name} is its pod's or process's name, {@code zone} its failure domain
  * (a {@link Location}), {@code weight} its capacity (1..10000, relative to the others').
  */
-public record Member(StoreId id, String name, String zone, int weight, State state, Endpoint endpoint) {
+public record Member(DiskId id, String name, String zone, int weight, State state, Endpoint endpoint) {
     public static final int MAX_WEIGHT = 10_000;
 
     /**
@@ -30,7 +30,7 @@ public record Member(StoreId id, String name, String zone, int weight, State sta
     }
 
     /** Returns a new member. With a weight of 0 it owns nothing: it is LEAVING from the start. */
-    public static Member joining(StoreId id, String name, String zone, int weight, Endpoint endpoint) {
+    public static Member joining(DiskId id, String name, String zone, int weight, Endpoint endpoint) {
         return new Member(id, name, zone, Math.max(1, weight), weight == 0 ? State.LEAVING : State.ACTIVE, endpoint);
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The placement of one partition: its ordered owners, of which the first coordinates, the phase of its move, and the
  * placement version. The version grows with every change of the others and fences replica requests (PROTOCOL §3).
  */
-public record Placement(int version, Phase phase, List<StoreId> owners, Optional<Move> move) {
+public record Placement(int version, Phase phase, List<DiskId> owners, Optional<Move> move) {
 
     /** The phases of a replica move X→Y; O are {@link #owners}, O' is O with Y in X's place (PROTOCOL §3's table). */
     public enum Phase {
@@ -24,7 +24,7 @@ public record Placement(int version, Phase phase, List<StoreId> owners, Optional
     }
 
     /** The move of one replica, from a disk that owns it to one that does not. */
-    public record Move(StoreId from, StoreId to) {}
+    public record Move(DiskId from, DiskId to) {}
 
     public Placement {
         owners = List.copyOf(owners);
@@ -44,31 +44,31 @@ public record Placement(int version, Phase phase, List<StoreId> owners, Optional
         }
     }
 
-    public static Placement stable(int version, List<StoreId> owners) {
+    public static Placement stable(int version, List<DiskId> owners) {
         return new Placement(version, Phase.STABLE, owners, Optional.empty());
     }
 
     /** Returns O', the owners after the move; without a move, the present owners. */
-    public List<StoreId> newOwners() {
+    public List<DiskId> newOwners() {
         if (move.isEmpty()) {
             return owners;
         }
-        List<StoreId> next = new ArrayList<>(owners);
+        List<DiskId> next = new ArrayList<>(owners);
         next.set(owners.indexOf(move.get().from()), move.get().to());
         return List.copyOf(next);
     }
 
     /** Returns the owners that reads ask and that may coordinate (PROTOCOL rule 8). */
-    public List<StoreId> readers() {
+    public List<DiskId> readers() {
         return phase == Phase.READ_NEW ? newOwners() : owners;
     }
 
     /** Returns all stores that must get a write: the owners, and the joining owner of a move. */
-    public List<StoreId> writers() {
+    public List<DiskId> writers() {
         if (move.isEmpty()) {
             return owners;
         }
-        List<StoreId> all = new ArrayList<>(owners);
+        List<DiskId> all = new ArrayList<>(owners);
         all.add(move.get().to());
         return List.copyOf(all);
     }

@@ -18,10 +18,10 @@ import java.util.List;
  */
 public final class PreferenceList {
     private final int partition;
-    private final List<StoreId> owners;
+    private final List<DiskId> owners;
     private final RingWalk walk;
 
-    private PreferenceList(int partition, List<StoreId> owners, RingWalk walk) {
+    private PreferenceList(int partition, List<DiskId> owners, RingWalk walk) {
         this.partition = partition;
         this.owners = owners;
         this.walk = walk;
@@ -41,16 +41,16 @@ public final class PreferenceList {
     }
 
     /** Returns the N owners. The first one coordinates. */
-    public List<StoreId> owners() {
+    public List<DiskId> owners() {
         return owners;
     }
 
-    public boolean isOwner(StoreId store) {
+    public boolean isOwner(DiskId store) {
         return owners.contains(store);
     }
 
     /** Returns the fallbacks. Each iterator walks the ring anew, and only as far as needed. */
-    public Iterable<StoreId> fallbacks() {
+    public Iterable<DiskId> fallbacks() {
         return () -> walk.fallbacks(partition, owners);
     }
 }

@@ -68,9 +68,9 @@ final class RingReader {
         }
     }
 
-    StoreId store() {
+    DiskId store() {
         requireLeft(16, "a storeId");
-        return new StoreId(bytes.getLong(), bytes.getLong());
+        return new DiskId(bytes.getLong(), bytes.getLong());
     }
 
     void requireLeft(long needed, String what) {

@@ -23,9 +23,9 @@ public final class RingState {
     private final String clusterId;
     private final RingEpoch epoch;
     private final int factor;
-    private final SortedMap<StoreId, Member> members;
+    private final SortedMap<DiskId, Member> members;
     private final List<Placement> placements;
-    private final SortedSet<StoreId> removed;
+    private final SortedSet<DiskId> removed;
 
     private volatile @Nullable RingWalk walk; // walk and hash are computed at the first use; a race computes equal ones
     private volatile @Nullable RingHash hash;
@@ -40,11 +40,11 @@ public final class RingState {
             int factor,
             List<Member> members,
             List<Placement> placements,
-            Set<StoreId> removed) {
+            Set<DiskId> removed) {
         this.clusterId = clusterId;
         this.epoch = epoch;
         this.factor = factor;
-        SortedMap<StoreId, Member> byId = new TreeMap<>();
+        SortedMap<DiskId, Member> byId = new TreeMap<>();
         Set<String> names = new HashSet<>();
         for (Member member : members) {
             if (byId.put(member.id(), member) != null) {
@@ -66,14 +66,14 @@ public final class RingState {
         if (partitions < 1 || Integer.bitCount(partitions) != 1) {
             throw new IllegalArgumentException("the number of partitions must be a power of two, not " + partitions);
         }
-        Set<StoreId> checked = new HashSet<>();
+        Set<DiskId> checked = new HashSet<>();
         for (int p = 0; p < partitions; p++) {
             Placement placement = placements.get(p);
             if (placement.owners().size() != factor) {
                 throw new IllegalArgumentException(
                         "partition " + p + " has " + placement.owners().size() + " owners, the factor is " + factor);
             }
-            for (StoreId store : placement.writers()) {
+            for (DiskId store : placement.writers()) {
                 if (checked.add(store) && !members.containsKey(store)) {
                     throw new IllegalArgumentException(
                             "partition " + p + " is owned by a node that is not a member: " + store);
@@ -100,15 +100,15 @@ public final class RingState {
         return placements.size();
     }
 
-    public SortedMap<StoreId, Member> members() {
+    public SortedMap<DiskId, Member> members() {
         return members;
     }
 
-    public Optional<Member> member(StoreId store) {
+    public Optional<Member> member(DiskId store) {
         return Optional.ofNullable(members.get(store));
     }
 
-    public SortedSet<StoreId> removed() {
+    public SortedSet<DiskId> removed() {
         return removed;
     }
 
@@ -121,8 +121,8 @@ public final class RingState {
     }
 
     /** Returns the other stores that own or join a partition which this store owns or joins. */
-    public Set<StoreId> neighboursOf(StoreId store) {
-        Set<StoreId> neighbours = new TreeSet<>();
+    public Set<DiskId> neighboursOf(DiskId store) {
+        Set<DiskId> neighbours = new TreeSet<>();
         for (Placement placement : placements) {
             if (placement.writers().contains(store)) {
                 neighbours.addAll(placement.writers());

@@ -50,11 +50,11 @@ public final class RingStateCodec {
         out.number(ring.epoch().number());
         out.number(ring.factor());
         out.number(Integer.numberOfTrailingZeros(ring.partitions()));
-        Map<StoreId, Integer> numbers = writeMembers(ring, out);
+        Map<DiskId, Integer> numbers = writeMembers(ring, out);
         out.number(ring.removed().size());
         ring.removed().forEach(out::store);
         for (Placement placement : ring.placements()) {
-            for (StoreId owner : placement.owners()) {
+            for (DiskId owner : placement.owners()) {
                 out.number(numberOf(owner, numbers));
             }
         }
@@ -65,8 +65,8 @@ public final class RingStateCodec {
         return out.bytes();
     }
 
-    private static Map<StoreId, Integer> writeMembers(RingState ring, RingWriter out) {
-        Map<StoreId, Integer> numbers = new HashMap<>(ring.members().size() * 2);
+    private static Map<DiskId, Integer> writeMembers(RingState ring, RingWriter out) {
+        Map<DiskId, Integer> numbers = new HashMap<>(ring.members().size() * 2);
         Map<String, Integer> zones = new HashMap<>();
         out.number(ring.members().size());
         for (Member member : ring.members().values()) {
@@ -87,7 +87,7 @@ public final class RingStateCodec {
         return numbers;
     }
 
-    private static void writeMoves(RingState ring, Map<StoreId, Integer> numbers, RingWriter out) {
+    private static void writeMoves(RingState ring, Map<DiskId, Integer> numbers, RingWriter out) {
         List<Integer> moving = new ArrayList<>();
         for (int p = 0; p < ring.partitions(); p++) {
             if (ring.placement(p).move().isPresent()) {
@@ -107,7 +107,7 @@ public final class RingStateCodec {
         }
     }
 
-    private static int numberOf(StoreId store, Map<StoreId, Integer> numbers) {
+    private static int numberOf(DiskId store, Map<DiskId, Integer> numbers) {
         Integer number = numbers.get(store);
         if (number == null) {
             throw new IllegalStateException("no member of the ring: " + store);
@@ -141,11 +141,11 @@ public final class RingStateCodec {
         int factor = in.below(Integer.MAX_VALUE, "factor");
         int partitions = 1 << in.below(31, "log2 of the partitions");
         List<Member> members = readMembers(in);
-        Set<StoreId> removed = readRemoved(in);
+        Set<DiskId> removed = readRemoved(in);
         in.requireLeft((long) partitions * (factor + 1L), "partitions");
-        List<List<StoreId>> owners = new ArrayList<>(partitions);
+        List<List<DiskId>> owners = new ArrayList<>(partitions);
         for (int p = 0; p < partitions; p++) {
-            StoreId[] stores = new StoreId[factor];
+            DiskId[] stores = new DiskId[factor];
             for (int i = 0; i < factor; i++) {
                 stores[i] = members.get(in.below(members.size(), "owner")).id();
             }
@@ -166,7 +166,7 @@ public final class RingStateCodec {
         List<String> zones = new ArrayList<>();
         Set<String> distinct = new HashSet<>();
         for (int i = 0; i < count; i++) {
-            StoreId id = in.store();
+            DiskId id = in.store();
             if (i > 0 && members.get(i - 1).id().compareTo(id) >= 0) {
                 throw new RingFormatException("members out of order at " + id);
             }
@@ -188,11 +188,11 @@ public final class RingStateCodec {
         return members;
     }
 
-    private static Set<StoreId> readRemoved(RingReader in) {
+    private static Set<DiskId> readRemoved(RingReader in) {
         int count = in.count(16, "removed disk IDs");
-        TreeSet<StoreId> removed = new TreeSet<>();
+        TreeSet<DiskId> removed = new TreeSet<>();
         for (int i = 0; i < count; i++) {
-            StoreId store = in.store();
+            DiskId store = in.store();
             if (!removed.isEmpty() && removed.last().compareTo(store) >= 0) {
                 throw new RingFormatException("removed disk IDs out of order at " + store);
             }
@@ -212,8 +212,8 @@ public final class RingStateCodec {
             partition += step;
             Placement still = placements.get(partition);
             Placement.Phase phase = PHASES.get(in.below(PHASES.size(), "phase"));
-            StoreId from = still.owners().get(in.below(still.owners().size(), "owner's position"));
-            StoreId to = members.get(in.below(members.size(), "target")).id();
+            DiskId from = still.owners().get(in.below(still.owners().size(), "owner's position"));
+            DiskId to = members.get(in.below(members.size(), "target")).id();
             placements.set(
                     partition,
                     new Placement(still.version(), phase, still.owners(), Optional.of(new Placement.Move(from, to))));

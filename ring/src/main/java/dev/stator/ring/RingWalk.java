@@ -14,8 +14,8 @@ import java.util.NoSuchElementException;
 final class RingWalk {
     private final int partitions;
     private final int factor;
-    private final StoreId[] stores; // in the order of their ids
-    private final Map<StoreId, Integer> numbers;
+    private final DiskId[] stores; // in the order of their ids
+    private final Map<DiskId, Integer> numbers;
     private final int[] readers; // of partition p: from p * factor on
     private final BitSet active = new BitSet(); // may be a fallback
     private final BitSet leaving = new BitSet(); // fallbacks when no active member is left
@@ -24,7 +24,7 @@ final class RingWalk {
     RingWalk(RingState ring) {
         partitions = ring.partitions();
         factor = ring.factor();
-        stores = ring.members().keySet().toArray(StoreId[]::new);
+        stores = ring.members().keySet().toArray(DiskId[]::new);
         numbers = new HashMap<>(stores.length * 2);
         for (int i = 0; i < stores.length; i++) {
             numbers.put(stores[i], i);
@@ -41,7 +41,7 @@ final class RingWalk {
         readers = new int[partitions * factor];
         BitSet met = new BitSet(stores.length);
         for (int p = 0; p < partitions; p++) {
-            List<StoreId> owners = ring.placement(p).readers();
+            List<DiskId> owners = ring.placement(p).readers();
             for (int i = 0; i < factor; i++) {
                 int number = number(owners.get(i));
                 readers[p * factor + i] = number;
@@ -52,7 +52,7 @@ final class RingWalk {
         activeReaders = met.cardinality();
     }
 
-    private int number(StoreId store) {
+    private int number(DiskId store) {
         Integer number = numbers.get(store);
         if (number == null) {
             throw new IllegalStateException("no member of the ring: " + store);
@@ -60,20 +60,20 @@ final class RingWalk {
         return number;
     }
 
-    Iterator<StoreId> fallbacks(int partition, List<StoreId> owners) {
+    Iterator<DiskId> fallbacks(int partition, List<DiskId> owners) {
         return new Fallbacks(partition, owners);
     }
 
     /** One walk. A bit is set for each store that the walk has not returned yet. */
-    private final class Fallbacks implements Iterator<StoreId> {
+    private final class Fallbacks implements Iterator<DiskId> {
         private final BitSet unmet = (BitSet) active.clone();
         private final BitSet unmetLeaving = (BitSet) leaving.clone();
         private int readersUnmet = activeReaders;
         private int position; // in readers
         private int steps; // along readers, once around at most
 
-        Fallbacks(int partition, List<StoreId> owners) {
-            for (StoreId owner : owners) {
+        Fallbacks(int partition, List<DiskId> owners) {
+            for (DiskId owner : owners) {
                 int number = number(owner);
                 if (unmet.get(number)) {
                     unmet.clear(number);
@@ -90,7 +90,7 @@ final class RingWalk {
         }
 
         @Override
-        public StoreId next() {
+        public DiskId next() {
             while (readersUnmet > 0 && steps < readers.length) {
                 int number = readers[position];
                 position = position + 1 == readers.length ? 0 : position + 1;
@@ -109,7 +109,7 @@ final class RingWalk {
             throw new NoSuchElementException("no more fallbacks");
         }
 
-        private StoreId take(BitSet from, int number) {
+        private DiskId take(BitSet from, int number) {
             from.clear(number);
             return stores[number];
         }

@@ -40,7 +40,7 @@ final class RingWriter {
         length += utf8.length;
     }
 
-    void store(StoreId value) {
+    void store(DiskId value) {
         fixed(value.high());
         fixed(value.low());
     }

@@ -9,11 +9,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PreferenceListTest {
-    private static final StoreId A = new StoreId(0, 0xa);
-    private static final StoreId B = new StoreId(0, 0xb);
-    private static final StoreId C = new StoreId(0, 0xc);
-    private static final StoreId D = new StoreId(0, 0xd);
-    private static final StoreId E = new StoreId(0, 0xe);
+    private static final DiskId A = new DiskId(0, 0xa);
+    private static final DiskId B = new DiskId(0, 0xb);
+    private static final DiskId C = new DiskId(0, 0xc);
+    private static final DiskId D = new DiskId(0, 0xd);
+    private static final DiskId E = new DiskId(0, 0xe);
 
     @Test
     void ownersComeFirstAndFallbacksFollowTheRing() {
@@ -82,19 +82,19 @@ class PreferenceListTest {
     void everyMemberIsListedExactlyOnceInALargeRing() {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
-            members.add(active(new StoreId(7, i)));
+            members.add(active(new DiskId(7, i)));
         }
         List<Placement> table = new ArrayList<>();
         for (int p = 0; p < 1 << 14; p++) {
             // strides that share no factor with the 9,000 stores; the last thousand own nothing
             table.add(stable(
-                    new StoreId(7, p * 7L % 9_000),
-                    new StoreId(7, (p * 7L + 1) % 9_000),
-                    new StoreId(7, (p * 7L + 2) % 9_000)));
+                    new DiskId(7, p * 7L % 9_000),
+                    new DiskId(7, (p * 7L + 1) % 9_000),
+                    new DiskId(7, (p * 7L + 2) % 9_000)));
         }
         RingState ring = new RingState("c", new RingEpoch(1), 3, members, table, Set.of());
 
-        List<StoreId> listed = listed(ring, 77);
+        List<DiskId> listed = listed(ring, 77);
 
         assertThat(listed).hasSize(10_000).doesNotHaveDuplicates();
         assertThat(listed.subList(9_000, 10_000)).isSorted().allMatch(store -> store.low() >= 9_000);
@@ -114,25 +114,25 @@ class PreferenceListTest {
         return List.of(stable(A, B), stable(B, C), stable(D, A), stable(C, B));
     }
 
-    private static Placement stable(StoreId... owners) {
+    private static Placement stable(DiskId... owners) {
         return Placement.stable(1, List.of(owners));
     }
 
-    private static RingState ring(List<Member> members, Set<StoreId> removed, List<Placement> table) {
+    private static RingState ring(List<Member> members, Set<DiskId> removed, List<Placement> table) {
         return new RingState("c", new RingEpoch(1), 2, members, table, removed);
     }
 
-    private static Member active(StoreId id) {
+    private static Member active(DiskId id) {
         return new Member(id, "n-" + id, "z", 100, Member.State.ACTIVE, new Endpoint("127.0.0.1", 8443, 7000));
     }
 
-    private static Member leaving(StoreId id) {
+    private static Member leaving(DiskId id) {
         return active(id).withState(Member.State.LEAVING);
     }
 
-    private static List<StoreId> listed(RingState ring, int partition) {
+    private static List<DiskId> listed(RingState ring, int partition) {
         PreferenceList list = PreferenceList.of(ring, partition);
-        List<StoreId> listed = new ArrayList<>(list.owners());
+        List<DiskId> listed = new ArrayList<>(list.owners());
         list.fallbacks().forEach(listed::add);
         return listed;
     }

@@ -13,9 +13,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RingStateCodecTest {
-    private static final StoreId A = new StoreId(0, 0xa);
-    private static final StoreId B = new StoreId(1, 0xb);
-    private static final StoreId C = new StoreId(-1, 0xc); // ids are ordered unsigned: this is the last
+    private static final DiskId A = new DiskId(0, 0xa);
+    private static final DiskId B = new DiskId(1, 0xb);
+    private static final DiskId C = new DiskId(-1, 0xc); // ids are ordered unsigned: this is the last
 
     @Test
     void decodedRingEqualsTheEncodedOne() {
@@ -154,16 +154,16 @@ class RingStateCodecTest {
     void aLargeRingStaysCompact() {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 10_000; i++) {
-            members.add(member(new StoreId(3, i), "cart-std-" + i, "zone-" + i % 5));
+            members.add(member(new DiskId(3, i), "cart-std-" + i, "zone-" + i % 5));
         }
         List<Placement> table = new ArrayList<>();
         for (int p = 0; p < 131_072; p++) {
             table.add(Placement.stable(
                     1,
                     List.of(
-                            new StoreId(3, p % 10_000),
-                            new StoreId(3, (p + 1) % 10_000),
-                            new StoreId(3, (p + 2) % 10_000))));
+                            new DiskId(3, p % 10_000),
+                            new DiskId(3, (p + 1) % 10_000),
+                            new DiskId(3, (p + 2) % 10_000))));
         }
         RingState ring = new RingState("cluster", new RingEpoch(1), 3, members, table, Set.of());
 
@@ -192,7 +192,7 @@ class RingStateCodecTest {
                         member(A, "cart-std-0", "züri"),
                         member(B, "cart-std-1", "bern").withState(Member.State.LEAVING),
                         member(C, "cart-std-2", "züri"),
-                        member(new StoreId(5, 5), "cart-std-2", "basel").withState(Member.State.LEFT)),
+                        member(new DiskId(5, 5), "cart-std-2", "basel").withState(Member.State.LEFT)),
                 List.of(
                         Placement.stable(1, List.of(A, B)),
                         new Placement(
@@ -200,10 +200,10 @@ class RingStateCodecTest {
                         new Placement(
                                 200, Placement.Phase.JOINT_BACK, List.of(C, B), Optional.of(new Placement.Move(C, A))),
                         Placement.stable(3, List.of(B, A))),
-                Set.of(new StoreId(9, 9), new StoreId(8, 8)));
+                Set.of(new DiskId(9, 9), new DiskId(8, 8)));
     }
 
-    private static Member member(StoreId id, String name, String zone) {
+    private static Member member(DiskId id, String name, String zone) {
         return new Member(id, name, zone, 100, Member.State.ACTIVE, new Endpoint("h", 8443, 7000));
     }
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RingStateTest {
-    private static final StoreId OLD = new StoreId(0, 1);
-    private static final StoreId NEW = new StoreId(0, 2);
+    private static final DiskId OLD = new DiskId(0, 1);
+    private static final DiskId NEW = new DiskId(0, 2);
 
     @Test
     void lostDiskAndItsReplacementMayHaveOneName() {
@@ -26,7 +26,7 @@ class RingStateTest {
                 .hasMessage("two members have the same name: cart-0");
     }
 
-    private static RingState ring(Set<StoreId> removed) {
+    private static RingState ring(Set<DiskId> removed) {
         return new RingState(
                 "c",
                 new RingEpoch(1),
@@ -36,7 +36,7 @@ class RingStateTest {
                 removed);
     }
 
-    private static Member member(StoreId id) {
+    private static Member member(DiskId id) {
         return new Member(id, "cart-0", "z", 100, Member.State.ACTIVE, new Endpoint("h", 8443, 7000));
     }
 }

@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -117,7 +117,7 @@ public final class Backup {
             Header header = fresh.named(folder.name());
             try {
                 folder.writeJson(BackupFolder.HEADER, header);
-                messages.say("backing up " + Shown.all(source.name()) + " to " + folder.shown());
+                messages.say("backing up " + PrintableText.all(source.name()) + " to " + folder.shown());
                 if (header.ranges() == 1) {
                     messages.warn("the store runs an older release: it is read in one range, and from R replicas only");
                 }
@@ -134,11 +134,11 @@ public final class Backup {
         Header header = found.get().header().orElseThrow();
         if (found.get().state() == Summary.State.COMPLETE) {
             messages.say(folder.shown() + " was completed at "
-                    + Counts.time(found.get().ended())
+                    + CountText.time(found.get().ended())
                     + ", so this share copies nothing; another --name begins a new backup");
             return header;
         }
-        messages.say("continuing " + folder.shown() + ", which began at " + Counts.time(header.began())
+        messages.say("continuing " + folder.shown() + ", which began at " + CountText.time(header.began())
                 + (order.name().isEmpty() ? "; --name begins a new backup" : ""));
         return header;
     }
@@ -159,12 +159,12 @@ public final class Backup {
                     .toList();
             long keysBefore = Manifest.sum(checkpoints.parts(own), Part::keys);
             if (keysBefore > 0) {
-                messages.say("an earlier run has copied " + Counts.of(keysBefore, "key"));
+                messages.say("an earlier run has copied " + CountText.of(keysBefore, "key"));
             }
             copy(copies, own, folder);
             if (!share.isLast()) {
                 messages.say("share " + share + " has copied "
-                        + Counts.of(Manifest.sum(checkpoints.parts(own), Part::keys), "key")
+                        + CountText.of(Manifest.sum(checkpoints.parts(own), Part::keys), "key")
                         + "; the last share completes the backup");
                 return false;
             }
@@ -174,7 +174,7 @@ public final class Backup {
             }
         }
         messages.say("the backup " + folder.name() + " is complete: "
-                + Counts.of(manifest.get().contents()));
+                + CountText.of(manifest.get().contents()));
         return share.isLast();
     }
 
@@ -204,10 +204,10 @@ public final class Backup {
             List<Integer> left = checkpoints.unfinished(all);
             if (System.nanoTime() - advancedNanos > limits.stallTime().toNanos()) {
                 messages.warn("the other shares make no progress, so this one copies their "
-                        + Counts.of(left.size(), "range"));
+                        + CountText.of(left.size(), "range"));
                 copy(copies, left, folder);
             } else if (!left.isEmpty()) {
-                messages.progress("waiting for " + Counts.of(left.size(), "range") + " of other shares");
+                messages.progress("waiting for " + CountText.of(left.size(), "range") + " of other shares");
                 Thread.sleep(limits.pollTime().toMillis());
             }
             manifest = folder.manifest();
@@ -250,9 +250,9 @@ public final class Backup {
         for (String name : plan.unwanted()) {
             try {
                 new BackupFolder(destination, name).delete();
-                messages.say("deleted the older backup " + Shown.all(name));
+                messages.say("deleted the older backup " + PrintableText.all(name));
             } catch (IOException e) {
-                messages.warn("--keep cannot delete the backup " + Shown.all(name) + ": " + e.getMessage());
+                messages.warn("--keep cannot delete the backup " + PrintableText.all(name) + ": " + e.getMessage());
             }
         }
     }

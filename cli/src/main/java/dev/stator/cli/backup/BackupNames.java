@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -24,7 +24,7 @@ public final class BackupNames {
             throw new IllegalArgumentException(
                     "the name of a backup begins with a letter or digit, and has up to 128 letters,"
                             + " digits, '.', '_' and '-', not "
-                            + Shown.quoted(name));
+                            + PrintableText.quoted(name));
         }
         return name;
     }

@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,12 +52,12 @@ public final class Catalog {
         hasWarned = true;
         int unnamed = Math.max(0, skipped.size() - FOLDERS_NAMED_MAX);
         for (Summary each : skipped.subList(unnamed, skipped.size())) {
-            messages.warn("the folder " + Shown.all(each.name())
+            messages.warn("the folder " + PrintableText.all(each.name())
                     + (each.state() == Summary.State.FOREIGN ? " holds no backup: " : " is unreadable: ")
-                    + Shown.all(each.problem().orElseThrow()));
+                    + PrintableText.all(each.problem().orElseThrow()));
         }
         if (unnamed > 0) {
-            messages.warn("the same holds for " + Counts.of(unnamed, "older folder"));
+            messages.warn("the same holds for " + CountText.of(unnamed, "older folder"));
         }
     }
 

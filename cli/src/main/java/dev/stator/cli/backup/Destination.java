@@ -15,12 +15,12 @@ import java.util.Optional;
  */
 public interface Destination extends Closeable {
     /**
-     * Opens a place to read its backups. {@link Places#toWrite} accepts fewer names of directories.
+     * Opens a place to read its backups. {@link Destinations#toWrite} accepts fewer names of directories.
      *
      * @throws IllegalArgumentException if the text names neither a bucket nor a directory
      */
     static Destination of(String text) throws IOException {
-        return Places.toRead(text);
+        return Destinations.toRead(text);
     }
 
     /** The length of a file, and when it was written. */

@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class MissingWrites {
         for (String file : files.keySet()) {
             if (FILE.matcher(file).matches()) {
                 try {
-                    folder.readText(file).map(Shown::all).ifPresent(reasons::add);
+                    folder.readText(file).map(PrintableText::all).ifPresent(reasons::add);
                 } catch (IOException e) {
                     reasons.add(String.valueOf(e.getMessage()));
                 }

@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -21,7 +21,7 @@ record Part(String file, long keys, long bytes, String sha256) {
 
     Part {
         if (!FILE.matcher(file).matches()) {
-            throw new IllegalArgumentException(Shown.quoted(file) + " is not the name of a part");
+            throw new IllegalArgumentException(PrintableText.quoted(file) + " is not the name of a part");
         }
     }
 

@@ -57,7 +57,7 @@ final class RangeCopies {
                     checkpoints.setDamaged(range);
                     return;
                 }
-                messages.progress("verified " + verified.incrementAndGet() + " of " + Counts.of(total, "part")
+                messages.progress("verified " + verified.incrementAndGet() + " of " + CountText.of(total, "part")
                         + " of earlier runs");
             }
         });

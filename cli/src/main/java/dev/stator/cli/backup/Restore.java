@@ -3,8 +3,8 @@ package dev.stator.cli.backup;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.stator.cli.data.ExportFile;
 import dev.stator.cli.data.Import;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.data.ProgressLine;
-import dev.stator.cli.data.Shown;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Comparator;
@@ -61,11 +61,11 @@ public final class Restore {
     }
 
     /** @throws IOException if the destination has no such backup, or the backup cannot be restored */
-    public static Restore of(Destination destination, Choice choice, Order order, Messages messages)
+    public static Restore of(Destination destination, BackupChoice choice, Order order, Messages messages)
             throws IOException {
         Summary backup = find(destination, choice, messages);
         BackupFolder folder = new BackupFolder(destination, backup.name());
-        String problem = Shown.all(backup.problem().orElse(""));
+        String problem = PrintableText.all(backup.problem().orElse(""));
         if (backup.state() == Summary.State.DAMAGED
                 && (!order.skipsDamaged() || backup.contents().isEmpty())) {
             throw damage(
@@ -75,7 +75,7 @@ public final class Restore {
         } else if (backup.state() == Summary.State.UNREADABLE) {
             throw new IOException(problem);
         } else if (backup.state() == Summary.State.FOREIGN) {
-            throw new IOException(Shown.all(folder.shown()) + " holds no backup: " + problem);
+            throw new IOException(PrintableText.all(folder.shown()) + " holds no backup: " + problem);
         }
         Manifest manifest = folder.manifest()
                 .orElseThrow(
@@ -84,7 +84,7 @@ public final class Restore {
         return new Restore(folder, manifest, order, messages);
     }
 
-    private static Summary find(Destination destination, Choice choice, Messages messages) throws IOException {
+    private static Summary find(Destination destination, BackupChoice choice, Messages messages) throws IOException {
         Catalog catalog = new Catalog(destination, messages);
         if (choice.name().isPresent()) {
             return catalog.find(choice.name().get())
@@ -107,8 +107,9 @@ public final class Restore {
     /** Returns the name of the backup, its store, its time and its size. */
     public String description() {
         Header header = manifest.backup();
-        return Shown.all((folder.name().isEmpty() ? header.name() : folder.name()) + " of the store " + header.store())
-                + ", begun at " + Counts.time(header.began()) + ": " + Counts.of(manifest.contents());
+        return PrintableText.all(
+                        (folder.name().isEmpty() ? header.name() : folder.name()) + " of the store " + header.store())
+                + ", begun at " + CountText.time(header.began()) + ": " + CountText.of(manifest.contents());
     }
 
     /** Returns how many of the keys that were read have the prefix. */
@@ -143,8 +144,8 @@ public final class Restore {
             long keys = Manifest.sum(List.copyOf(damaged.keySet()), Part::keys);
             throw damage(
                     folder,
-                    damaged.values().iterator().next() + "; " + Counts.of(keys, "key") + " in "
-                            + Counts.of(damaged.size(), "part") + " could not be read",
+                    damaged.values().iterator().next() + "; " + CountText.of(keys, "key") + " in "
+                            + CountText.of(damaged.size(), "part") + " could not be read",
                     false);
         }
     }
@@ -205,10 +206,12 @@ public final class Restore {
             keysWanted.addAndGet(file.keysWanted());
             keysWithSiblings.addAndGet(file.keysWithSiblings());
         } catch (IOException e) {
-            throw new DamagedFile(part.file() + " cannot be read: " + Shown.all(String.valueOf(e.getMessage())), e);
+            throw new DamagedFile(
+                    part.file() + " cannot be read: " + PrintableText.all(String.valueOf(e.getMessage())), e);
         }
         if (count != part.keys()) {
-            throw new DamagedFile(part.file() + " has " + Counts.of(count, "key") + ", and should have " + part.keys());
+            throw new DamagedFile(
+                    part.file() + " has " + CountText.of(count, "key") + ", and should have " + part.keys());
         }
     }
 

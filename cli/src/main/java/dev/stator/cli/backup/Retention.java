@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class Retention {
         } else if (earlier.header().filter(fresh::hasOwnerOf).isEmpty()) {
             return Optional.of("exists already, and does not belong to this store");
         } else if (earlier.state() == Summary.State.INCOMPLETE) {
-            return Optional.of("was abandoned at " + Counts.time(earlier.changed()))
+            return Optional.of("was abandoned at " + CountText.time(earlier.changed()))
                     .filter(reason -> !resumes && isAbandoned(earlier, fresh.began()));
         }
         boolean isLateShare = isShare && !earlier.ended().plus(LATE_SHARE_MAX).isBefore(fresh.began());
@@ -99,10 +99,10 @@ final class Retention {
                 kept.add(each);
             } else if (!each.restores().isEmpty()) {
                 spared.add(spares(each) + "a restore of it began at "
-                        + Counts.time(each.restores().get(0).began()) + ", and has not ended");
+                        + CountText.time(each.restores().get(0).began()) + ", and has not ended");
             } else if (each.isMuchFullerThan(keysOfFullest(kept, each))) {
-                spared.add(spares(each) + "it has " + Counts.of(each.keys(), "key") + ", and the newest has "
-                        + Counts.of(kept.get(0).keys(), "key") + "; if keys were deleted by mistake, restore it with"
+                spared.add(spares(each) + "it has " + CountText.of(each.keys(), "key") + ", and the newest has "
+                        + CountText.of(kept.get(0).keys(), "key") + "; if keys were deleted by mistake, restore it with"
                         + " --name, and otherwise delete its folder");
                 kept.add(each);
             } else {
@@ -113,7 +113,7 @@ final class Retention {
     }
 
     private static String spares(Summary backup) {
-        return "--keep spares the backup " + Shown.all(backup.name()) + ": ";
+        return "--keep spares the backup " + PrintableText.all(backup.name()) + ": ";
     }
 
     /** A backup that may lack keys is no substitute for a sound one. */

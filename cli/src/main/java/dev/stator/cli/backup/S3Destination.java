@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -181,7 +181,7 @@ final class S3Destination implements Destination {
             return request.get();
         } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {
             String reason = failures.reason(action, e);
-            throw new IOException("cannot " + action + " " + shown(name) + ": " + Shown.all(reason), e);
+            throw new IOException("cannot " + action + " " + shown(name) + ": " + PrintableText.all(reason), e);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +19,7 @@ public record Share(int index, int count) {
         Matcher numbers = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})").matcher(text.strip());
         if (!numbers.matches() || Integer.parseInt(numbers.group(1)) >= Integer.parseInt(numbers.group(2))) {
             throw new IllegalArgumentException(
-                    "--share must be an index from 0 and a count, as 0/4 to 3/4, not " + Shown.quoted(text));
+                    "--share must be an index from 0 and a count, as 0/4 to 3/4, not " + PrintableText.quoted(text));
         }
         return new Share(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
     }

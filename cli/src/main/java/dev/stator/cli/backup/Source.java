@@ -3,7 +3,7 @@ package dev.stator.cli.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.data.KeyPages;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public record Source(StatorClient client, String name, String clusterId, int ran
     Optional<String> absentWriteQuorum() throws IOException {
         StatorClient.Fetched fetched = fetch(client, "/v1/ring");
         if (fetched instanceof StatorClient.Nothing nothing) {
-            return Optional.of("the ring cannot be read (" + Shown.all(nothing.reason())
+            return Optional.of("the ring cannot be read (" + PrintableText.all(nothing.reason())
                     + ") and nodes may have been unreachable");
         }
         Answer answer = ((StatorClient.Page) fetched).answer();
@@ -48,7 +48,7 @@ public record Source(StatorClient client, String name, String clusterId, int ran
         List<String> absent = new ArrayList<>();
         for (JsonNode member : ring.path("members")) {
             if (!member.path("reachable").asBoolean()) {
-                absent.add(Shown.all(member.path("name").asText()));
+                absent.add(PrintableText.all(member.path("name").asText()));
             }
         }
         return absent.isEmpty() || absent.size() < ring.path("w").asInt()
@@ -60,7 +60,8 @@ public record Source(StatorClient client, String name, String clusterId, int ran
     static JsonNode description(StatorClient client) throws IOException {
         Answer answer = answer(client, "/v1/store");
         if (answer.status() != 200) {
-            throw new IOException("the store refused the request for its settings: " + Shown.all(answer.reason()));
+            throw new IOException(
+                    "the store refused the request for its settings: " + PrintableText.all(answer.reason()));
         }
         return JSON.readTree(answer.body());
     }
@@ -68,7 +69,7 @@ public record Source(StatorClient client, String name, String clusterId, int ran
     private static Answer answer(StatorClient client, String path) throws IOException {
         StatorClient.Fetched fetched = fetch(client, path);
         if (fetched instanceof StatorClient.Nothing nothing) {
-            throw new IOException("the store does not answer: " + Shown.all(nothing.reason()));
+            throw new IOException("the store does not answer: " + PrintableText.all(nothing.reason()));
         }
         return ((StatorClient.Page) fetched).answer();
     }

@@ -1,7 +1,7 @@
 package dev.stator.cli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.cli.data.Shown;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.link.LinkReport;
 import java.io.IOException;
@@ -22,7 +22,8 @@ public record Target(String name, String clusterId, boolean keepsSiblings, List<
 
         @Override
         public String toString() {
-            return Shown.all("the link to " + name + " is " + state + (message.isEmpty() ? "" : " (" + message + ")"));
+            return PrintableText.all(
+                    "the link to " + name + " is " + state + (message.isEmpty() ? "" : " (" + message + ")"));
         }
     }
 

@@ -133,7 +133,7 @@ public final class Bench {
                 } else {
                     failed.incrementAndGet();
                     failedInARow.incrementAndGet();
-                    lastError = Mishap.of(result, failure);
+                    lastError = FailureText.of(result, failure);
                 }
                 free.release();
             });
@@ -232,7 +232,7 @@ public final class Bench {
 
         private boolean isFine(ReadResult result) {
             if (result instanceof ReadResult.Failed) {
-                lastError = Mishap.of(result, null);
+                lastError = FailureText.of(result, null);
                 return false;
             }
             return true;
@@ -240,7 +240,7 @@ public final class Bench {
 
         private boolean isFine(WriteResult result) {
             if (!(result instanceof WriteResult.Written)) {
-                lastError = Mishap.of(result, null);
+                lastError = FailureText.of(result, null);
                 return false;
             }
             return true;

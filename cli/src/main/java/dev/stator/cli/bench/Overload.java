@@ -108,7 +108,7 @@ public final class Overload {
                         next(random);
                     } else {
                         failed.incrementAndGet();
-                        lastError = Mishap.of(result, failure);
+                        lastError = FailureText.of(result, failure);
                         int pause = ThreadLocalRandom.current().nextInt(FAILED_PAUSE_MILLIS);
                         pause(random, pause);
                     }

@@ -51,7 +51,7 @@ final class Batch {
         } else if (result instanceof KeyResult.Refused refused) {
             mistake(place, refused.reason());
         } else if (result instanceof KeyResult.Unavailable unavailable && stop.isEmpty()) {
-            stop = Optional.of(place + ": " + Shown.all(unavailable.reason()));
+            stop = Optional.of(place + ": " + PrintableText.all(unavailable.reason()));
         }
     }
 
@@ -59,7 +59,7 @@ final class Batch {
     synchronized void mistake(String place, String reason) {
         mistaken++;
         if (mistakes.size() < MISTAKES_SHOWN_MAX) {
-            mistakes.add(place + ": " + Shown.all(reason));
+            mistakes.add(place + ": " + PrintableText.all(reason));
         }
     }
 

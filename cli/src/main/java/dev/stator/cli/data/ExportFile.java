@@ -66,7 +66,7 @@ public final class ExportFile implements Closeable {
             isEnd = json.nextToken() == null;
             return isEnd ? Optional.empty() : entry();
         } catch (JsonProcessingException e) {
-            throw new IOException("line " + keysRead + ": " + Shown.problem(e), e);
+            throw new IOException("line " + keysRead + ": " + PrintableText.problem(e), e);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IOException("line " + keysRead + ": " + e.getMessage(), e);
         }

@@ -53,7 +53,7 @@ public final class Import {
             batch.awaitRoom();
             Optional<Line.Entry> entry = file.next();
             if (entry.isPresent()) {
-                add(Shown.quoted(KeyNames.of(entry.get().key())), entry.get());
+                add(PrintableText.quoted(KeyNames.of(entry.get().key())), entry.get());
             }
         }
         return !file.isEnd();
@@ -78,7 +78,8 @@ public final class Import {
             if (earlier != 0) {
                 batch.mistake(
                         place,
-                        file.place(earlier) + " has the key " + Shown.quoted(KeyNames.of(entry.key())) + " already");
+                        file.place(earlier) + " has the key " + PrintableText.quoted(KeyNames.of(entry.key()))
+                                + " already");
                 return;
             }
             add(place, entry);

@@ -110,7 +110,7 @@ public final class ImportFile implements AutoCloseable {
             throw new IOException(e.getMessage(), e);
         }
         if (header.isEmpty() && start.indexOf('\t') < 0) {
-            throw new IOException("it begins with " + Shown.quoted(start)
+            throw new IOException("it begins with " + PrintableText.quoted(start)
                     + "; a table needs the header key,value, other files are JSON or lines of key<TAB>value");
         }
         for (int i = 0; i < header.map(TableHeader::number).orElse(0); i++) {

@@ -56,7 +56,8 @@ final class JsonDocuments implements Lines {
             throw new IOException(
                     JsonLines.isUnended(e)
                             ? "it is incomplete: it ends within its JSON"
-                            : "line " + parser.currentLocation().getLineNr() + " is not JSON: " + Shown.problem(e),
+                            : "line " + parser.currentLocation().getLineNr() + " is not JSON: "
+                                    + PrintableText.problem(e),
                     e);
         }
         entries.end();

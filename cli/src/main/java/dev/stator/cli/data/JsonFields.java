@@ -70,7 +70,7 @@ final class JsonFields {
         try {
             return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("'" + name + "' is not in base64: " + Shown.quoted(text), e);
+            throw new IllegalArgumentException("'" + name + "' is not in base64: " + PrintableText.quoted(text), e);
         }
     }
 
@@ -101,6 +101,7 @@ final class JsonFields {
 
     private static IllegalArgumentException wrong(String name, String wanted, JsonNode value) {
         String given = value.isTextual() ? value.textValue() : value.toString();
-        return new IllegalArgumentException("'" + name + "' must be " + wanted + ", not " + Shown.quoted(given));
+        return new IllegalArgumentException(
+                "'" + name + "' must be " + wanted + ", not " + PrintableText.quoted(given));
     }
 }

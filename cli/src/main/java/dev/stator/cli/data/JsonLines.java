@@ -49,7 +49,7 @@ record JsonLines(TextLines text, JsonEntries entries) implements Lines {
         if (mistake.getOriginalMessage().startsWith("Trailing token")) {
             return "the line has several JSON values; 'jq -c .' puts each into one";
         } else if (!isUnended(mistake)) {
-            return "it is not JSON: " + Shown.problem(mistake);
+            return "it is not JSON: " + PrintableText.problem(mistake);
         }
         return text.peek(1).isEmpty()
                 ? "the file is incomplete: it ends within this JSON object"

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names keys in one printable line, and reads such names back. A name has the codes of {@link Shown}. It is in base64
- * if the key is not UTF-8, or if its codes would be read back as another key. Pure.
+ * Names keys in one printable line, and reads such names back. A name has the codes of {@link PrintableText}. It is in
+ * base64 if the key is not UTF-8, or if its codes would be read back as another key. Pure.
  */
 public final class KeyNames {
     private static final String BASE64 = "base64:";
@@ -20,7 +20,7 @@ public final class KeyNames {
 
     public static String of(Key key) {
         String text = key.toString();
-        String name = Shown.all(text);
+        String name = PrintableText.all(text);
         boolean isText = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), key.bytes());
         return isText && (name.equals(text) || withoutCodes(name).equals(text))
                 ? name
@@ -48,7 +48,7 @@ public final class KeyNames {
         for (int end = 6; end <= code.length(); end++) {
             int c = Integer.parseInt(code, 2, end, 16);
             if (Character.isValidCodePoint(c)
-                    && Shown.all(Character.toString(c)).equals(code.substring(0, end))) {
+                    && PrintableText.all(Character.toString(c)).equals(code.substring(0, end))) {
                 return Character.toString(c) + code.substring(end);
             }
         }

@@ -79,8 +79,8 @@ public final class KeyPages {
         private String of(String line, long number, boolean isLast) throws IOException {
             return switch (this) {
                 case NAMES -> KeyNames.of(key(line));
-                case JSON -> Shown.json(line);
-                case EXPORT -> Shown.json(ExportMarks.marked(line, number, isLast));
+                case JSON -> PrintableText.json(line);
+                case EXPORT -> PrintableText.json(ExportMarks.marked(line, number, isLast));
             };
         }
     }
@@ -148,14 +148,14 @@ public final class KeyPages {
             throw new IllegalStateException("the answer cannot be read", e.getCause());
         }
         if (fetched instanceof StatorClient.Nothing nothing) {
-            throw new ListingFailed(Shown.all(nothing.reason()));
+            throw new ListingFailed(PrintableText.all(nothing.reason()));
         }
         Answer answer = ((StatorClient.Page) fetched).answer();
         if (answer.status() != 200) {
-            throw new ListingFailed(Shown.all(answer.reason()));
+            throw new ListingFailed(PrintableText.all(answer.reason()));
         }
-        Optional<String> doubt =
-                Optional.of(Shown.all(answer.header("Stator-Incomplete"))).filter(reason -> !reason.isEmpty());
+        Optional<String> doubt = Optional.of(PrintableText.all(answer.header("Stator-Incomplete")))
+                .filter(reason -> !reason.isEmpty());
         if (mustBeComplete && doubt.isPresent()) {
             throw new ListingFailed(doubt.get());
         }

@@ -14,6 +14,6 @@ sealed interface Line {
         }
     }
 
-    /** @param reason may quote the file: {@link Shown} makes it printable */
+    /** @param reason may quote the file: {@link PrintableText} makes it printable */
     record Mistake(long number, String reason) implements Line {}
 }

@@ -59,9 +59,10 @@ public final class LocalPaths {
         String withoutTimes = TIME.matcher(path).replaceAll("00");
         for (Mistake mistake : MISTAKES) {
             if (mistake.pattern().matcher(withoutTimes).find()) {
-                throw new IllegalArgumentException(Shown.quoted(withoutPassword(path)) + " " + mistake.what() + ". "
-                        + advice + " For a local " + kind + " of this name, put "
-                        + (path.startsWith("/") ? "/." : "./") + " before it");
+                throw new IllegalArgumentException(
+                        PrintableText.quoted(withoutPassword(path)) + " " + mistake.what() + ". "
+                                + advice + " For a local " + kind + " of this name, put "
+                                + (path.startsWith("/") ? "/." : "./") + " before it");
             }
         }
         return Path.of(path);

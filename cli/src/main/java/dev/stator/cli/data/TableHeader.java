@@ -59,8 +59,9 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
         others.remove("value");
         others.removeIf(String::isEmpty);
         if (!others.isEmpty()) {
-            throw new IllegalArgumentException("line " + number + " names the column " + Shown.quoted(others.get(0))
-                    + "; delete it: a table has one column 'key' and one column 'value'");
+            throw new IllegalArgumentException(
+                    "line " + number + " names the column " + PrintableText.quoted(others.get(0))
+                            + "; delete it: a table has one column 'key' and one column 'value'");
         }
     }
 

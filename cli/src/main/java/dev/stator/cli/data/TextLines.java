@@ -73,7 +73,7 @@ final class TextLines implements Closeable {
             throw new IllegalArgumentException("it " + mistake.get().reason() + "; "
                     + (sample.isEmpty()
                             ? ""
-                            : "if " + Shown.quoted(sample) + " looks right, add --encoding windows-1252, else ")
+                            : "if " + PrintableText.quoted(sample) + " looks right, add --encoding windows-1252, else ")
                     + "save the file as UTF-8");
         }
     }

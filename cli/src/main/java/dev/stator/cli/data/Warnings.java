@@ -28,7 +28,7 @@ public final class Warnings {
 
     void ignoredField(String name) {
         if (fields.size() < FIELDS_MAX && fields.add(name)) {
-            add("the field " + Shown.quoted(name) + " is ignored");
+            add("the field " + PrintableText.quoted(name) + " is ignored");
         } else if (!fields.contains(name)) {
             add("more than " + FIELDS_MAX + " fields are ignored");
         }

@@ -2,10 +2,10 @@ package dev.stator.cli.local;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ record ChangePreview(List<String> joining, List<String> leaving, int moves, int 
                 joining.add(slot.name());
             }
             members.add(Member.joining(
-                    known == null ? new StoreId(-1, joining.size()) : known.id(), // a new node has no store yet
+                    known == null ? new DiskId(-1, joining.size()) : known.id(), // a new node has no store yet
                     slot.name(),
                     slot.name(),
                     slot.capacityWeight(),

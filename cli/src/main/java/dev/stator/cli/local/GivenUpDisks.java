@@ -1,8 +1,8 @@
 package dev.stator.cli.local;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,10 +21,10 @@ final class GivenUpDisks {
      *
      * @param running the disks of the nodes that answer, by name
      */
-    Set<StoreId> in(RingState ring, Map<String, StoreId> running) {
-        Set<StoreId> disks = new HashSet<>();
+    Set<DiskId> in(RingState ring, Map<String, DiskId> running) {
+        Set<DiskId> disks = new HashSet<>();
         for (Member member : ring.members().values()) {
-            StoreId now = running.get(member.name());
+            DiskId now = running.get(member.name());
             if (now == null || member.state() == Member.State.LEFT || !nodes.contains(member.name())) {
                 continue;
             }

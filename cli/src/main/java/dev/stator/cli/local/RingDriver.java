@@ -8,15 +8,15 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
 import dev.stator.operator.api.Replication;
 import dev.stator.operator.certificate.InternodeIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.change.Limits;
 import dev.stator.ring.change.Progress;
 import dev.stator.ring.change.RingChange;
-import dev.stator.ring.change.SilentStores;
-import dev.stator.ring.change.StoreReport;
+import dev.stator.ring.change.SilentDisks;
 import dev.stator.ring.change.Target;
 import dev.stator.ring.plan.PlacementPlanner;
 import java.net.InetAddress;
@@ -46,12 +46,12 @@ import java.util.Set;
 final class RingDriver {
     private final RingFile file;
     private final RingPublisher publisher;
-    private final SilentStores silent = new SilentStores();
+    private final SilentDisks silent = new SilentDisks();
     private final GivenUpDisks givenUp = new GivenUpDisks();
     private Set<String> answering = Set.of();
 
     /** The {@code /status} of a running node. */
-    private record Observation(StoreId store, long epoch, Optional<StoreReport> report) {}
+    private record Observation(DiskId store, long epoch, Optional<DiskReport> report) {}
 
     RingDriver(RingFile file, RingPublisher publisher) {
         this.file = file;
@@ -75,10 +75,10 @@ final class RingDriver {
             return first(store, identity, observed);
         }
         RingState ring = present.get();
-        Map<String, StoreId> stores = new HashMap<>();
+        Map<String, DiskId> stores = new HashMap<>();
         observed.forEach((node, what) -> stores.put(node, what.store()));
         Target target = new Target(nodes(store, identity, observed), Set.of(), givenUp.in(ring, stores));
-        Map<StoreId, StoreReport> reports = new HashMap<>();
+        Map<DiskId, DiskReport> reports = new HashMap<>();
         observed.values().forEach(node -> node.report().ifPresent(report -> reports.put(node.store(), report)));
         Replication replication = store.getSpec().replication();
         Limits limits = new Limits(replication.readQuorum(), replication.writeQuorum());
@@ -121,7 +121,7 @@ final class RingDriver {
         for (String node : nodes) {
             Optional<JsonNode> status = NodeAdmin.status(identity.portsOf(node).adminUrl());
             if (status.isPresent() && status.get().path("storeId").isTextual()) {
-                StoreId store = StoreId.parse(status.get().path("storeId").asText());
+                DiskId store = DiskId.parse(status.get().path("storeId").asText());
                 observed.put(
                         node,
                         new Observation(

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,6 @@ class ChangePreviewTest {
 
     private static Member member(int ordinal) {
         String name = "cart-std-" + ordinal;
-        return Member.joining(new StoreId(0, ordinal + 1), name, name, 100, new Endpoint("127.0.0.1", 1, 2));
+        return Member.joining(new DiskId(0, ordinal + 1), name, name, 100, new Endpoint("127.0.0.1", 1, 2));
     }
 }

@@ -2,20 +2,20 @@ package dev.stator.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GivenUpDisksTest {
-    private static final StoreId OLD = new StoreId(1, 1);
-    private static final StoreId FRESH = new StoreId(1, 2);
+    private static final DiskId OLD = new DiskId(1, 1);
+    private static final DiskId FRESH = new DiskId(1, 2);
 
     private final GivenUpDisks disks = new GivenUpDisks();
 
@@ -35,10 +35,10 @@ class GivenUpDisksTest {
 
         disks.in(ring(FRESH), Map.of("n", FRESH));
 
-        assertThat(disks.in(ring(FRESH), Map.of("n", new StoreId(1, 3)))).isEmpty();
+        assertThat(disks.in(ring(FRESH), Map.of("n", new DiskId(1, 3)))).isEmpty();
     }
 
-    private static RingState ring(StoreId disk) {
+    private static RingState ring(DiskId disk) {
         Member member = new Member(disk, "n", "n", 100, Member.State.ACTIVE, new Endpoint("127.0.0.1", 1, 2));
         return new RingState(
                 "c", new RingEpoch(1), 1, List.of(member), List.of(Placement.stable(1, List.of(disk))), Set.of());

@@ -1,21 +1,21 @@
 package dev.stator.node.antientropy;
 
-import dev.stator.node.compare.Comparison;
+import dev.stator.node.compare.MerkleComparison;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
-import dev.stator.node.record.Horizon;
-import dev.stator.node.record.LeafTable;
+import dev.stator.node.record.MerkleLeaves;
 import dev.stator.node.record.Records;
+import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * Makes the owners of this shard's partitions equal, all the time (PROTOCOL §5, Dynamo §4.7):
  *
  * <ol>
- *   <li>{@link Rounds} chooses the next partition and owner to compare, and the pause. One {@link
- *       Exchange} runs at a time.
+ *   <li>{@link ExchangeSchedule} chooses the next partition and owner to compare, and the pause. One {@link
+ *       MerkleExchange} runs at a time.
  *   <li>Leaves that seem to differ are compared again after {@value #SUSPICION_MILLIS} ms. Other exchanges run
  *       meanwhile.
  *   <li>An exchange that is refused or not answered is tried again later.
- *   <li>Beside it, {@link TreeCheck} reads all records again, {@link Healing} replaces damaged ones, and {@link
- *       Tombstones} and {@link ClockPruning} drop what is no longer needed.
+ *   <li>Beside it, {@link AntiEntropyPass} reads all records again, {@link DamageRepair} replaces damaged ones, and
+ *       {@link Tombstones} and {@link ClockPruning} drop what is no longer needed.
  * </ol>
  *
  * One loop.
@@ -51,7 +51,7 @@ public final class AntiEntropy {
      * @param clockEntriesMax of how many actors a record may know dots before some are forgotten
      */
     public record Settings(
-            StoreId self,
+            DiskId self,
             int shard,
             int shards,
             int partitions,
@@ -59,17 +59,17 @@ public final class AntiEntropy {
             long tombstoneMillis,
             int clockEntriesMax) {}
 
-    private record Suspicion(Exchange exchange, Clock.Ticks ripe) {}
+    private record Suspicion(MerkleExchange exchange, Clock.Ticks ripe) {}
 
     private final Clock clock;
     private final Timers timers;
-    private final TreeContext context;
-    private final TreeAnswers answers;
-    private final Rounds rounds;
-    private final Healing healing;
+    private final AntiEntropyContext context;
+    private final MerkleAnswers answers;
+    private final ExchangeSchedule rounds;
+    private final DamageRepair healing;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
-    private final TreeCheck check;
+    private final AntiEntropyPass check;
     private final Deque<Suspicion> suspicions = new ArrayDeque<>();
     private @Nullable ClusterView view;
     private Timers.@Nullable Timer timer;
@@ -84,13 +84,13 @@ public final class AntiEntropy {
             Ports ports,
             Calls calls,
             Records records,
-            LeafTable leaves,
-            Horizon horizon,
+            MerkleLeaves leaves,
+            TombstoneHorizon horizon,
             LinkedOwners linked,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         this.clock = ports.clock();
         this.timers = ports.timers();
-        this.context = new TreeContext(
+        this.context = new AntiEntropyContext(
                 settings.self(),
                 settings.partitions(),
                 ports,
@@ -102,11 +102,11 @@ public final class AntiEntropy {
                 linked,
                 ownReplica);
         this.clockPruning = new ClockPruning(context, timers, settings.clockEntriesMax());
-        this.answers = new TreeAnswers(context, clockPruning);
-        this.rounds = new Rounds(settings.shard(), settings.shards());
-        this.healing = new Healing(context, timers, settings.writeQuorum());
+        this.answers = new MerkleAnswers(context, clockPruning);
+        this.rounds = new ExchangeSchedule(settings.shard(), settings.shards());
+        this.healing = new DamageRepair(context, timers, settings.writeQuorum());
         this.tombstones = new Tombstones(context, timers, settings.shards());
-        this.check = new TreeCheck(context, settings, healing::add, tombstones, clockPruning);
+        this.check = new AntiEntropyPass(context, settings, healing::add, tombstones, clockPruning);
         records.reportDamage(healing::add);
     }
 
@@ -145,7 +145,7 @@ public final class AntiEntropy {
         healing.add(key);
     }
 
-    public void serve(TreeRequest question, Consumer<Reply> answer) {
+    public void serve(MerkleRequest question, Consumer<Reply> answer) {
         answers.serve(question, answer);
     }
 
@@ -184,16 +184,16 @@ public final class AntiEntropy {
             run(oldest.exchange());
             return;
         }
-        Optional<Rounds.Pair> next = rounds.next();
+        Optional<ExchangeSchedule.Pair> next = rounds.next();
         ClusterView seen = view;
         if (next.isPresent() && seen != null) {
-            run(new Exchange(context, seen, next.get(), rounds.changes()));
+            run(new MerkleExchange(context, seen, next.get(), rounds.changes()));
         } else {
             pause();
         }
     }
 
-    private void run(Exchange exchange) {
+    private void run(MerkleExchange exchange) {
         isRunning = true;
         exchange.resume(outcome -> {
             isRunning = false;
@@ -202,14 +202,14 @@ public final class AntiEntropy {
         });
     }
 
-    private void ended(Exchange exchange, Comparison.Outcome outcome) {
-        if (outcome == Comparison.Outcome.DONE) {
+    private void ended(MerkleExchange exchange, MerkleComparison.Outcome outcome) {
+        if (outcome == MerkleComparison.Outcome.DONE) {
             context.telemetry().count(Telemetry.Counter.TREE_EXCHANGE);
             rounds.finished(exchange.pair(), exchange.begun());
-        } else if (outcome == Comparison.Outcome.FAILED) {
+        } else if (outcome == MerkleComparison.Outcome.FAILED) {
             rounds.failed(exchange.pair());
         } else if (suspicions.size() < SUSPICIONS_MAX) {
-            if (outcome == Comparison.Outcome.UNFINISHED) {
+            if (outcome == MerkleComparison.Outcome.UNFINISHED) {
                 rounds.differs(exchange.pair(), exchange.begun());
             }
             suspicions.add(new Suspicion(exchange, clock.monotonic().plusMillis(SUSPICION_MILLIS)));

@@ -1,9 +1,9 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.message.MerkleRequest.ComparePast;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest.ComparePast;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the known dots of a key short (PROTOCOL rule 16). Each start of a process names versions under a new actor, so
- * a key that is written for years knows more and more actors without a live version. When {@link TreeCheck} finds a
- * record with many actors:
+ * a key that is written for years knows more and more actors without a live version. When {@link AntiEntropyPass} finds
+ * a record with many actors:
  *
  * <ol>
  *   <li>The record is marked, and watched for the lifetime of a tombstone. Any write removes the mark.
@@ -41,14 +41,14 @@ final class ClockPruning {
     private static final long QUIET_MILLIS = Message.AGE_MILLIS_MAX; // as in Tombstones
     private static final int AT_ONCE_MAX = 64;
 
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final Timers timers;
     private final int entriesMax;
     private @Nullable ClusterView view;
     private SweepSeen sweep = SweepSeen.NONE;
     private int underWay;
 
-    ClockPruning(TreeContext context, Timers timers, int entriesMax) {
+    ClockPruning(AntiEntropyContext context, Timers timers, int entriesMax) {
         this.context = context;
         this.timers = timers;
         this.entriesMax = entriesMax;

@@ -9,16 +9,16 @@ import dev.stator.node.version.ExpiryTombstone;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes expired values while this node's disk fills up, as {@link TreeCheck} finds them (PROTOCOL rule 21). Their
- * purge would take days. Each value becomes an {@link ExpiryTombstone}, which the other owners get too.
+ * Deletes expired values while this node's disk fills up, as {@link AntiEntropyPass} finds them (PROTOCOL rule 21).
+ * Their purge would take days. Each value becomes an {@link ExpiryTombstone}, which the other owners get too.
  *
  * <p>A clock that is ahead would delete values too early, on all owners. So a node does nothing while its clock is off,
  * or cannot have been compared: just after its start, or while most owners are out of reach. One loop.
@@ -30,13 +30,13 @@ final class ExpiredValues {
     /** A clock that is not found to be off may still be ahead of others by less than this. */
     private static final long MARGIN_MILLIS = 1_000;
 
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final Clock clock;
     private final List<Key> found = new ArrayList<>();
     private @Nullable ClusterView view;
     private Clock.Ticks clockChecked;
 
-    ExpiredValues(TreeContext context) {
+    ExpiredValues(AntiEntropyContext context) {
         this.context = context;
         this.clock = context.ports().clock();
         this.clockChecked = clock.monotonic();
@@ -75,7 +75,7 @@ final class ExpiredValues {
     }
 
     private boolean reachesMostOwners(ClusterView now, Key key) {
-        List<StoreId> owners = now.placementOf(key).readers();
+        List<DiskId> owners = now.placementOf(key).readers();
         return owners.contains(context.self())
                 && 2 * owners.stream().filter(now::isReachable).count() > owners.size();
     }
@@ -88,7 +88,7 @@ final class ExpiredValues {
         }
         List<Key> keys = List.copyOf(found);
         found.clear();
-        FewAtOnce.readEach(keys, this::delete, () -> context.records().sync(Storage.Progress.whenDurable(then)));
+        BoundedJobs.readEach(keys, this::delete, () -> context.records().sync(Storage.Progress.whenDurable(then)));
     }
 
     private void delete(Key key, Runnable ended) {
@@ -125,10 +125,10 @@ final class ExpiredValues {
 
     private void send(ClusterView now, Key key, KeyState state) {
         Placement placement = now.placementOf(key);
-        for (StoreId owner : placement.writers()) {
+        for (DiskId owner : placement.writers()) {
             if (!owner.equals(context.self()) && now.isReachable(owner)) {
                 Request.Write write = new Request.Write(
-                        context.calls().unanswered(), now.fence(placement), key, TreeContext.WAIT_MILLIS, state);
+                        context.calls().unanswered(), now.fence(placement), key, AntiEntropyContext.WAIT_MILLIS, state);
                 context.ports().network().send(owner, write);
             }
         }

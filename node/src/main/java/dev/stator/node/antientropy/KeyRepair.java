@@ -12,8 +12,8 @@ import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  *   <li>If the peer's state says more, the own replica merges it.
  *   <li>If the merge says more than the peer's state, the peer gets the whole merge.
  *   <li>The repair is done when both owners hold what they lacked durably.
- *   <li>If the owners are equal and the own tombstones are old, they leave the hash tree: {@link OldMark}.
+ *   <li>If the owners are equal and the own tombstones are old, they leave the hash tree: {@link OldTombstoneMark}.
  * </ol>
  *
  * Damaged states are neither merged nor sent.
@@ -38,14 +38,14 @@ final class KeyRepair {
         NO_ANSWER
     }
 
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final Fence fence;
-    private final StoreId peer;
+    private final DiskId peer;
     private final Key key;
     private final Consumer<Outcome> then;
     private boolean lacksOldMark;
 
-    KeyRepair(TreeContext context, Fence fence, StoreId peer, Key key, Consumer<Outcome> then) {
+    KeyRepair(AntiEntropyContext context, Fence fence, DiskId peer, Key key, Consumer<Outcome> then) {
         this.context = context;
         this.fence = fence;
         this.peer = peer;
@@ -59,10 +59,11 @@ final class KeyRepair {
 
     private void fetch(StoredRecord record) {
         KeyState own = record.state();
-        lacksOldMark = OldMark.isMissing(context, record);
+        lacksOldMark = OldTombstoneMark.isMissing(context, record);
         context.ask(
                 peer,
-                id -> new Request.Read(id, fence, key, TreeContext.WAIT_MILLIS, own.isAbsent() ? 0 : own.digest()),
+                id -> new Request.Read(
+                        id, fence, key, AntiEntropyContext.WAIT_MILLIS, own.isAbsent() ? 0 : own.digest()),
                 reply -> {
                     if (reply.isPresent() && reply.get() instanceof Reply.State state) {
                         merge(own, state.state());
@@ -119,7 +120,7 @@ final class KeyRepair {
 
     private void foundEqual() {
         if (lacksOldMark) {
-            OldMark.add(context, key, () -> {
+            OldTombstoneMark.add(context, key, () -> {
                 context.records().sync(Storage.Progress.UNWATCHED);
                 then.accept(Outcome.EQUAL);
             });
@@ -139,7 +140,7 @@ final class KeyRepair {
     }
 
     private Request.Write write(RequestId id, KeyState state) {
-        return new Request.Write(id, fence, key, TreeContext.WAIT_MILLIS, state);
+        return new Request.Write(id, fence, key, AntiEntropyContext.WAIT_MILLIS, state);
     }
 
     private void done() {

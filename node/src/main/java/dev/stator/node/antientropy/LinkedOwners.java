@@ -1,6 +1,6 @@
 package dev.stator.node.antientropy;
 
-import dev.stator.node.message.TreeRequest;
+import dev.stator.node.message.MerkleRequest;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -15,5 +15,5 @@ public interface LinkedOwners {
      * @param asked runs once the first question is over
      * @param ended gets the number of keys that all have noted, later
      */
-    void agree(List<TreeRequest.KeySum> keys, Runnable asked, IntConsumer ended);
+    void agree(List<MerkleRequest.KeySum> keys, Runnable asked, IntConsumer ended);
 }

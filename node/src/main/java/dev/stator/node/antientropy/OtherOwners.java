@@ -5,9 +5,9 @@ import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * answer. A silent or refusing owner, or a new ring, ends the proof. One loop.
  */
 final class OtherOwners {
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final Supplier<@Nullable ClusterView> view;
     private final int partition;
     private final Placement placement;
     private final Fence fence;
-    private final List<StoreId> others;
+    private final List<DiskId> others;
 
     /** @param view the view at the time of asking */
-    OtherOwners(TreeContext context, ClusterView seen, Supplier<@Nullable ClusterView> view, int partition) {
+    OtherOwners(AntiEntropyContext context, ClusterView seen, Supplier<@Nullable ClusterView> view, int partition) {
         this.context = context;
         this.view = view;
         this.partition = partition;
         this.placement = seen.ring().placement(partition);
-        this.fence = TreeContext.fence(seen, partition);
+        this.fence = AntiEntropyContext.fence(seen, partition);
         this.others = new ArrayList<>(placement.writers());
         others.remove(seen.self());
     }
@@ -55,7 +55,7 @@ final class OtherOwners {
      */
     void ask(
             Function<RequestId, Message> question,
-            BiConsumer<StoreId, List<Key>> objected,
+            BiConsumer<DiskId, List<Key>> objected,
             Consumer<OptionalLong> then) {
         new Round(objected, then).start(question);
     }
@@ -65,19 +65,19 @@ final class OtherOwners {
     }
 
     private final class Round {
-        private final BiConsumer<StoreId, List<Key>> objected;
+        private final BiConsumer<DiskId, List<Key>> objected;
         private final Consumer<OptionalLong> then;
         private long largest;
         private int answers;
         private boolean isAnyMissing;
 
-        Round(BiConsumer<StoreId, List<Key>> objected, Consumer<OptionalLong> then) {
+        Round(BiConsumer<DiskId, List<Key>> objected, Consumer<OptionalLong> then) {
             this.objected = objected;
             this.then = then;
         }
 
         void start(Function<RequestId, Message> question) {
-            for (StoreId other : others) {
+            for (DiskId other : others) {
                 context.ask(other, question, answer -> {
                     answers++;
                     if (answer.isPresent() && answer.get() instanceof Reply.Objections objections) {

@@ -1,9 +1,9 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.message.MerkleRequest.CompareTombstones;
+import dev.stator.node.message.MerkleRequest.KeySum;
 import dev.stator.node.message.PurgeStep;
 import dev.stator.node.message.Reply;
-import dev.stator.node.message.TreeRequest.CompareTombstones;
-import dev.stator.node.message.TreeRequest.KeySum;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
@@ -34,21 +34,21 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class TombstoneAnswer {
-    private static final long READ_MILLIS = TreeContext.WAIT_MILLIS / 2;
+    private static final long READ_MILLIS = AntiEntropyContext.WAIT_MILLIS / 2;
 
     /** A scan reads about this many records in the time of one seek. */
     private static final int RECORDS_PER_SEEK = 32;
 
     private static final int PAGE_ENTRIES_MAX = 512;
 
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final CompareTombstones question;
     private final Consumer<Reply> answer;
     private final Clock.Ticks begun;
     private final Map<Key, KeySum> unchecked = new LinkedHashMap<>();
     private final List<Key> objections = new ArrayList<>();
 
-    TombstoneAnswer(TreeContext context, CompareTombstones question, Consumer<Reply> answer) {
+    TombstoneAnswer(AntiEntropyContext context, CompareTombstones question, Consumer<Reply> answer) {
         this.context = context;
         this.question = question;
         this.answer = answer;
@@ -99,7 +99,7 @@ final class TombstoneAnswer {
         if (key != null
                 && entry.record() instanceof Storage.Lookup.Found found
                 && agrees(key, found.record().state())
-                && !OldMark.isMissing(context, found.record())) {
+                && !OldTombstoneMark.isMissing(context, found.record())) {
             unchecked.remove(entry.key());
         }
         return key != null;
@@ -110,7 +110,7 @@ final class TombstoneAnswer {
     }
 
     private void readUnchecked() {
-        FewAtOnce.readEach(List.copyOf(unchecked.values()), this::read, this::end);
+        BoundedJobs.readEach(List.copyOf(unchecked.values()), this::read, this::end);
     }
 
     private void read(KeySum key, Runnable ended) {
@@ -125,8 +125,8 @@ final class TombstoneAnswer {
                     } else if (question.step() == PurgeStep.NOTE) {
                         note(key.key(), record);
                         ended.run();
-                    } else if (OldMark.isMissing(context, record)) {
-                        OldMark.add(context, key.key(), ended);
+                    } else if (OldTombstoneMark.isMissing(context, record)) {
+                        OldTombstoneMark.add(context, key.key(), ended);
                     } else {
                         ended.run();
                     }

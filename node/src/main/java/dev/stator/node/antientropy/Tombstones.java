@@ -1,10 +1,10 @@
 package dev.stator.node.antientropy;
 
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.MerkleRequest.CompareTombstones;
+import dev.stator.node.message.MerkleRequest.KeySum;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PurgeStep;
-import dev.stator.node.message.TreeRequest.CompareTombstones;
-import dev.stator.node.message.TreeRequest.KeySum;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
@@ -14,8 +14,8 @@ import dev.stator.node.version.Mark;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -29,8 +29,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Purges the old tombstones of one shard (PROTOCOL rule 14), as {@link TreeCheck} finds them on its way through all
- * records:
+ * Purges the old tombstones of one shard (PROTOCOL rule 14), as {@link AntiEntropyPass} finds them on its way through
+ * all records:
  *
  * <ol>
  *   <li>Old tombstones are marked, and leave the hash tree with that write.
@@ -66,7 +66,7 @@ final class Tombstones {
     private static final int SHARD_STEPS_MAX = 4;
     private static final int REPAIRS_MAX = 1_000;
 
-    private record Difference(Fence fence, StoreId owner, Key key) {}
+    private record Difference(Fence fence, DiskId owner, Key key) {}
 
     private record Waiter(BooleanSupplier mayGoOn, Runnable then) {}
 
@@ -75,9 +75,9 @@ final class Tombstones {
      */
     record Waiting(long forOwners, long forSweep) {}
 
-    private final TreeContext context;
+    private final AntiEntropyContext context;
     private final Timers timers;
-    private final FewAtOnce steps;
+    private final BoundedJobs steps;
     private final long bytesMax;
     private final List<KeySum> toAgree = new ArrayList<>();
     private final List<KeySum> toPurge = new ArrayList<>();
@@ -92,10 +92,10 @@ final class Tombstones {
     private long forSweep;
     private volatile Waiting waiting = new Waiting(0, 0); // written on the loop alone
 
-    Tombstones(TreeContext context, Timers timers, int shards) {
+    Tombstones(AntiEntropyContext context, Timers timers, int shards) {
         this.context = context;
         this.timers = timers;
-        this.steps = new FewAtOnce(Math.max(1, Math.min(SHARD_STEPS_MAX, NODE_STEPS_MAX / shards)));
+        this.steps = new BoundedJobs(Math.max(1, Math.min(SHARD_STEPS_MAX, NODE_STEPS_MAX / shards)));
         this.bytesMax = Math.max(SHARD_BYTES_MIN, NODE_BYTES_MAX / shards);
     }
 
@@ -224,7 +224,7 @@ final class Tombstones {
                 return;
             }
             step(ended -> change(
-                    (key, done) -> OldMark.add(context, key.key(), done),
+                    (key, done) -> OldTombstoneMark.add(context, key.key(), done),
                     () -> ask(ended, ignored -> {
                         timers.after(QUIET_MILLIS, this::agreeAgain);
                         ended.run();
@@ -263,7 +263,7 @@ final class Tombstones {
         /** Waits for the disk, so that the writes of batches do not pile up before it. */
         private void change(BiConsumer<KeySum, Runnable> each, Runnable then) {
             long before = context.records().writes();
-            FewAtOnce.readEach(keys, each, () -> {
+            BoundedJobs.readEach(keys, each, () -> {
                 if (context.records().writes() == before) {
                     then.run();
                 } else {

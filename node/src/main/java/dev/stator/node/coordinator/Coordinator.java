@@ -15,12 +15,12 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
-import dev.stator.node.record.Horizon;
 import dev.stator.node.record.Records;
+import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -42,7 +42,7 @@ import java.util.function.Consumer;
 public final class Coordinator {
     private static final int HEARD_MAX = 1024;
 
-    private record Heard(StoreId from, RequestId id) {}
+    private record Heard(DiskId from, RequestId id) {}
 
     private final OperationContext context;
     private final Set<Heard> heard = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ public final class Coordinator {
             HintBook hints,
             FullOwners fullOwners,
             Versioning versioning,
-            Horizon horizon,
+            TombstoneHorizon horizon,
             Calls calls,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         context = new OperationContext(
@@ -78,7 +78,7 @@ public final class Coordinator {
 
     /** Brings a state from a linked store to its owners. {@code then} may run inside the call. */
     public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
-        new Arrival(context, record, then).start(timeoutMillis);
+        new LinkedWriteOperation(context, record, then).start(timeoutMillis);
     }
 
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {
@@ -179,7 +179,7 @@ public final class Coordinator {
      * Coordinates a write that another node has forwarded, or answers NOT_ME. A repeated message is ignored, so that no
      * attempt is done twice.
      */
-    public void forwarded(StoreId from, Request.Forward request, Clock.Ticks arrived, Consumer<Reply> answer) {
+    public void forwarded(DiskId from, Request.Forward request, Clock.Ticks arrived, Consumer<Reply> answer) {
         if (!heard.add(new Heard(from, request.id()))) {
             return;
         }

@@ -1,6 +1,6 @@
 package dev.stator.node.coordinator;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * The settings of a shard's coordinator.
@@ -11,7 +11,7 @@ import dev.stator.ring.StoreId;
  * @param keepsLastOnly whether the store keeps only the later one of two versions (PROTOCOL rule 17)
  */
 public record CoordinatorSettings(
-        StoreId self,
+        DiskId self,
         int readQuorum,
         int writeQuorum,
         int askQuorum,

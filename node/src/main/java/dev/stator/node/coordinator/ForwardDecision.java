@@ -2,7 +2,7 @@ package dev.stator.node.coordinator;
 
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.WriteOutcome;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardDecision {
     /** @param asFallback whether it is to coordinate without being an owner */
-    record Target(StoreId store, boolean asFallback) {}
+    record Target(DiskId store, boolean asFallback) {}
 
     sealed interface Step {
         /**

@@ -11,9 +11,9 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ final class ForwardOperation {
     private final OperationContext context;
     private final ClientWrite write;
     private final Requester client;
-    private final Presence presence;
+    private final RequesterCheck presence;
     private final Clock.Ticks deadline;
     private final Consumer<WriteOutcome> then;
     private final Runnable again;
@@ -68,7 +68,7 @@ final class ForwardOperation {
         this.context = context;
         this.write = write;
         this.client = client;
-        this.presence = new Presence(client, context.telemetry);
+        this.presence = new RequesterCheck(client, context.telemetry);
         this.deadline = deadline;
         this.then = then;
         this.again = again;
@@ -82,7 +82,7 @@ final class ForwardOperation {
         ClusterView view = route.view();
         List<Target> targets = new ArrayList<>();
         List<Target> outOfReach = new ArrayList<>(0);
-        for (StoreId owner : context.otherReaders(route)) {
+        for (DiskId owner : context.otherReaders(route)) {
             if (view.isReachable(owner)) {
                 targets.add(new Target(owner, false));
             } else if (isLastHope(context, view, owner)) {
@@ -108,7 +108,7 @@ final class ForwardOperation {
      * end. A dead one is not: it would stay silent, and a refusal by the others would end as unknown, and only at the
      * deadline.
      */
-    private static boolean isLastHope(OperationContext context, ClusterView view, StoreId owner) {
+    private static boolean isLastHope(OperationContext context, ClusterView view, DiskId owner) {
         return !context.settings.isSloppy() && view.isUsableForDeletes(owner);
     }
 
@@ -118,7 +118,7 @@ final class ForwardOperation {
         Placement placement = route.placement();
         List<Target> willing = new ArrayList<>(FALLBACKS_FIRST);
         List<Target> others = new ArrayList<>(0);
-        for (StoreId store : PreferenceList.of(view.ring(), write.key()).fallbacks()) {
+        for (DiskId store : PreferenceList.of(view.ring(), write.key()).fallbacks()) {
             boolean isUsable = write.isDelete() ? view.isUsableForDeletes(store) : view.isUsable(store);
             if (isUsable && view.isReachable(store) && !placement.writers().contains(store)) {
                 List<Target> list = write.isDelete() || view.coordinatesPuts(store) ? willing : others;
@@ -133,7 +133,7 @@ final class ForwardOperation {
         targets.addAll(willing);
         targets.addAll(others);
         if (targets.isEmpty() && placement.move().isPresent()) { // the node of the move that reads do not ask
-            for (StoreId store : placement.writers()) {
+            for (DiskId store : placement.writers()) {
                 if (!placement.readers().contains(store) && view.isReachable(store) && view.isUsable(store)) {
                     targets.add(new Target(store, true));
                 }

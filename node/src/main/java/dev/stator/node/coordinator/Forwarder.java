@@ -5,18 +5,18 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Requester;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.OptionalLong;
 
 /** The node that has forwarded a write, as the coordinator sees it: it waits as long as its client does. One loop. */
 final class Forwarder implements Requester {
     private final OperationContext context;
-    private final StoreId store;
+    private final DiskId store;
     private final Request.Forward forward;
     private Clock.Ticks seen;
     private boolean hasGivenUp;
 
-    Forwarder(OperationContext context, StoreId store, Request.Forward forward, Clock.Ticks arrived) {
+    Forwarder(OperationContext context, DiskId store, Request.Forward forward, Clock.Ticks arrived) {
         this.context = context;
         this.store = store;
         this.forward = forward;

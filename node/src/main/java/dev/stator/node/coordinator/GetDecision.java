@@ -4,7 +4,7 @@ import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Version;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class GetDecision {
     private final int required;
-    private final Map<StoreId, KeyState> answers = new LinkedHashMap<>();
+    private final Map<DiskId, KeyState> answers = new LinkedHashMap<>();
     private KeyState merged = KeyState.EMPTY;
 
     /** @param required R */
@@ -27,7 +27,7 @@ final class GetDecision {
     }
 
     /** Repeated answers of one owner count once. */
-    void add(StoreId owner, KeyState state) {
+    void add(DiskId owner, KeyState state) {
         answers.put(owner, state);
         merged = merged.merge(state);
     }
@@ -45,7 +45,7 @@ final class GetDecision {
         return answers.size();
     }
 
-    Set<StoreId> owners() {
+    Set<DiskId> owners() {
         return answers.keySet();
     }
 
@@ -54,7 +54,7 @@ final class GetDecision {
     }
 
     /** The merged state, with the bytes that the owner lacks. */
-    record Repair(StoreId owner, KeyState state) {}
+    record Repair(DiskId owner, KeyState state) {}
 
     /**
      * The owners that answered less than is known now, each named once with what it lacks. An owner without the key may

@@ -16,15 +16,15 @@ import dev.stator.node.port.Ports;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
-import dev.stator.node.record.Horizon;
 import dev.stator.node.record.Records;
+import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
-import dev.stator.ring.StoreId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ final class OperationContext {
     final HintBook hints;
     final FullOwners fullOwners;
     final Versioning versioning;
-    final Horizon horizon;
+    final TombstoneHorizon horizon;
     final Calls calls;
     final BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica;
     final RecentLatency latency = new RecentLatency(95, 5_000_000);
@@ -73,7 +73,7 @@ final class OperationContext {
             HintBook hints,
             FullOwners fullOwners,
             Versioning versioning,
-            Horizon horizon,
+            TombstoneHorizon horizon,
             Calls calls,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         this.settings = settings;
@@ -111,7 +111,7 @@ final class OperationContext {
         return new Route(view, view.placementOf(key));
     }
 
-    StoreId self() {
+    DiskId self() {
         return settings.self();
     }
 
@@ -132,7 +132,7 @@ final class OperationContext {
      * The target may be this node itself: during its own move it keeps a key as an owner of one set, and as a hint for
      * the other.
      */
-    void send(StoreId store, Request.ToReplica request) {
+    void send(DiskId store, Request.ToReplica request) {
         if (store.equals(self())) {
             ownReplica.accept(request, reply -> calls.reply(store, reply));
         } else {
@@ -159,7 +159,7 @@ final class OperationContext {
     }
 
     /** The other owners that reads ask, the nearest first. */
-    List<StoreId> otherReaders(Route route) {
+    List<DiskId> otherReaders(Route route) {
         return route.view().othersByReach(route.readers(), network::roundTripMillis);
     }
 
@@ -168,33 +168,33 @@ final class OperationContext {
      * little disk space come last (PROTOCOL §5). During a move, its two nodes follow: each is an owner in one set, and
      * may replace an owner in the other. With strict quorums there are none.
      */
-    Iterator<StoreId> fallbacks(Route route, Key key) {
+    Iterator<DiskId> fallbacks(Route route, Key key) {
         return fallbacks(route, key, route.view()::isUsable);
     }
 
-    private Iterator<StoreId> fallbacks(Route route, Key key, Predicate<StoreId> isUsable) {
+    private Iterator<DiskId> fallbacks(Route route, Key key, Predicate<DiskId> isUsable) {
         ClusterView view = route.view();
         Placement placement = route.placement();
         if (!settings.isSloppy()) {
             return Collections.emptyIterator();
         }
-        Predicate<StoreId> isFallback = store -> view.isReachable(store)
+        Predicate<DiskId> isFallback = store -> view.isReachable(store)
                 && isUsable.test(store)
                 && !placement.writers().contains(store);
-        Predicate<StoreId> hasRoom = view::hasAmpleRoom;
-        Stream<StoreId> fallbacks = Stream.concat(
+        Predicate<DiskId> hasRoom = view::hasAmpleRoom;
+        Stream<DiskId> fallbacks = Stream.concat(
                 preferred(view, key).filter(hasRoom.and(isFallback)),
                 preferred(view, key).filter(hasRoom.negate().and(isFallback)));
         if (placement.move().isPresent()) {
             Placement.Move move = placement.move().get();
-            Stream<StoreId> moving =
+            Stream<DiskId> moving =
                     Stream.of(move.to(), move.from()).filter(store -> view.isReachable(store) && isUsable.test(store));
             return Stream.concat(fallbacks, moving).iterator();
         }
         return fallbacks.iterator();
     }
 
-    private static Stream<StoreId> preferred(ClusterView view, Key key) {
+    private static Stream<DiskId> preferred(ClusterView view, Key key) {
         return StreamSupport.stream(
                 PreferenceList.of(view.ring(), key).fallbacks().spliterator(), false);
     }
@@ -203,7 +203,7 @@ final class OperationContext {
     WriteOutcome.@Nullable Rejected refusal(Route route, ClientWrite write) {
         ClusterView view = route.view();
         int required = settings.writeQuorum();
-        Predicate<StoreId> isUsable = write.isDelete() ? view::isUsableForDeletes : view::isUsable;
+        Predicate<DiskId> isUsable = write.isDelete() ? view::isUsableForDeletes : view::isUsable;
         int usable = usable(route, write.key(), isUsable);
         if (usable >= required) {
             return null;
@@ -217,7 +217,7 @@ final class OperationContext {
      * How many nodes could take a copy, counted up to W: owners, and fallbacks if quorums are sloppy. During a move,
      * the set with fewer nodes counts.
      */
-    private int usable(Route route, Key key, Predicate<StoreId> isUsable) {
+    private int usable(Route route, Key key, Predicate<DiskId> isUsable) {
         Placement placement = route.placement();
         int required = settings.writeQuorum();
         int spared = required
@@ -227,10 +227,10 @@ final class OperationContext {
         return placement.move().isEmpty() ? old : Math.min(old, usable(route, key, placement.newOwners(), isUsable));
     }
 
-    private int usable(Route route, Key key, List<StoreId> owners, Predicate<StoreId> isUsable) {
+    private int usable(Route route, Key key, List<DiskId> owners, Predicate<DiskId> isUsable) {
         int usable = count(owners, isUsable);
         if (usable < settings.writeQuorum() && settings.isSloppy()) {
-            Iterator<StoreId> fallbacks = fallbacks(route, key, isUsable);
+            Iterator<DiskId> fallbacks = fallbacks(route, key, isUsable);
             while (usable < settings.writeQuorum() && fallbacks.hasNext()) {
                 usable += owners.contains(fallbacks.next()) ? 0 : 1;
             }
@@ -238,9 +238,9 @@ final class OperationContext {
         return usable;
     }
 
-    private static int count(List<StoreId> stores, Predicate<StoreId> isUsable) {
+    private static int count(List<DiskId> stores, Predicate<DiskId> isUsable) {
         int count = 0;
-        for (StoreId store : stores) {
+        for (DiskId store : stores) {
             count += isUsable.test(store) ? 1 : 0;
         }
         return count;
@@ -270,9 +270,9 @@ final class OperationContext {
      * but long enough for a new connection: that owner may be the only other one that knows the last put. It does not
      * wait for dead owners.
      */
-    long patienceMillis(ClusterView now, Collection<StoreId> silent) {
+    long patienceMillis(ClusterView now, Collection<DiskId> silent) {
         long least = 0;
-        for (StoreId owner : silent) {
+        for (DiskId owner : silent) {
             boolean isDead = now.liveness(owner) == Liveness.DEAD;
             long patience = now.isReachable(owner) ? ALIVE_PATIENCE_MILLIS : UNCONNECTED_PATIENCE_MILLIS;
             least = isDead ? least : Math.max(least, patience);

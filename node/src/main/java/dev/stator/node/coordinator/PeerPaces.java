@@ -2,7 +2,7 @@ package dev.stator.node.coordinator;
 
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class PeerPaces {
     private static final long PROBATION_MILLIS_MIN = 10_000;
     private static final long PROBATION_MILLIS_MAX = 300_000;
 
-    private static final class Track {
+    private static final class PeerPace {
         double nanos;
         double silentShare;
         int samples;
@@ -64,17 +64,17 @@ public final class PeerPaces {
     }
 
     private static final class Pace {
-        final Track[] tracks = {new Track(), new Track()};
+        final PeerPace[] tracks = {new PeerPace(), new PeerPace()};
         Clock.@Nullable Ticks slowSince;
         long probationMillis = PROBATION_MILLIS_MIN;
 
         void begin() {
-            tracks[0] = new Track();
-            tracks[1] = new Track();
+            tracks[0] = new PeerPace();
+            tracks[1] = new PeerPace();
         }
     }
 
-    private final Map<StoreId, Pace> paces = new TreeMap<>();
+    private final Map<DiskId, Pace> paces = new TreeMap<>();
 
     /**
      * A request to a peer has ended.
@@ -82,9 +82,9 @@ public final class PeerPaces {
      * @param ending if the caller no longer waited, the request took at least {@code nanos}
      * @return whether the peer has just become slow
      */
-    public boolean add(StoreId peer, Calls.Ask ask, long nanos, Calls.Ending ending, Clock.Ticks now) {
+    public boolean add(DiskId peer, Calls.Ask ask, long nanos, Calls.Ending ending, Clock.Ticks now) {
         Pace pace = paces.computeIfAbsent(peer, unknown -> new Pace());
-        Track track = track(pace, ask);
+        PeerPace track = track(pace, ask);
         track.askedLast = now;
         if (ending == Calls.Ending.ANSWERED) {
             track.answered(nanos);
@@ -99,8 +99,8 @@ public final class PeerPaces {
     }
 
     /** The peers that are no longer slow, ascending. Called about once a second. */
-    public List<StoreId> recovered(Clock.Ticks now) {
-        List<StoreId> recovered = new ArrayList<>();
+    public List<DiskId> recovered(Clock.Ticks now) {
+        List<DiskId> recovered = new ArrayList<>();
         paces.forEach((peer, pace) -> {
             if (pace.slowSince != null
                     && pace.slowSince.millisUntil(now) >= pace.probationMillis
@@ -114,46 +114,47 @@ public final class PeerPaces {
         return recovered;
     }
 
-    public boolean isSlow(StoreId peer) {
+    public boolean isSlow(DiskId peer) {
         Pace pace = paces.get(peer);
         return pace != null && pace.slowSince != null;
     }
 
-    private static boolean isUnasked(Track track, Clock.Ticks now) {
+    private static boolean isUnasked(PeerPace track, Clock.Ticks now) {
         return track.askedLast == null || track.askedLast.millisUntil(now) >= PROBATION_MILLIS_MIN;
     }
 
-    private boolean isSlow(StoreId peer, Calls.Ask ask, Track track) {
+    private boolean isSlow(DiskId peer, Calls.Ask ask, PeerPace track) {
         boolean mayBe = track.isKnown() && (track.nanos > SLOW_NANOS_MIN || track.silentShare > SILENT_SHARE);
-        Track reference = mayBe ? reference(peer, ask) : null; // compares all peers, so it is not done for each answer
+        PeerPace reference =
+                mayBe ? reference(peer, ask) : null; // compares all peers, so it is not done for each answer
         return reference != null
                 && (track.nanos > slowNanos(reference)
                         || track.silentShare > SILENT_SHARE && reference.silentShare < WELL_SILENT_SHARE);
     }
 
     /** The time from which an answer is slow, compared with this peer; endless without one. */
-    private static double slowNanos(@Nullable Track reference) {
+    private static double slowNanos(@Nullable PeerPace reference) {
         return reference == null ? Double.MAX_VALUE : Math.max(SLOW_NANOS_MIN, SLOW_RATIO * reference.nanos);
     }
 
     /**
      * Judges only the kinds of requests that the peer still gets: slow peers are asked last, and for reads often never.
      */
-    private boolean isWell(StoreId peer, Pace pace, Clock.Ticks now) {
+    private boolean isWell(DiskId peer, Pace pace, Clock.Ticks now) {
         return Arrays.stream(Calls.Ask.values()).allMatch(ask -> {
-            Track track = track(pace, ask);
+            PeerPace track = track(pace, ask);
             if (isUnasked(track, now)) {
                 return true;
             }
-            Track reference = reference(peer, ask);
+            PeerPace reference = reference(peer, ask);
             double limit = Math.max(WELL_NANOS, reference == null ? 0 : WELL_RATIO * reference.nanos);
             return track.nanos < limit && track.silentShare < WELL_SILENT_SHARE;
         });
     }
 
     /** The median of the other peers, and of two the faster one; null if no other peer is known. */
-    private @Nullable Track reference(StoreId peer, Calls.Ask ask) {
-        List<Track> others = new ArrayList<>();
+    private @Nullable PeerPace reference(DiskId peer, Calls.Ask ask) {
+        List<PeerPace> others = new ArrayList<>();
         paces.forEach((other, pace) -> {
             if (!other.equals(peer) && track(pace, ask).isKnown()) {
                 others.add(track(pace, ask));
@@ -163,11 +164,11 @@ public final class PeerPaces {
         return others.isEmpty() ? null : others.get((others.size() - 1) / 2);
     }
 
-    private static Track track(Pace pace, Calls.Ask ask) {
+    private static PeerPace track(Pace pace, Calls.Ask ask) {
         return pace.tracks[ask == Calls.Ask.READ ? 0 : 1];
     }
 
-    public void retain(Set<StoreId> members) {
+    public void retain(Set<DiskId> members) {
         paces.keySet().retainAll(members);
     }
 }

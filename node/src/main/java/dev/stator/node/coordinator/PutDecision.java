@@ -1,7 +1,7 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,16 +15,16 @@ final class PutDecision {
     private final int required;
     private final int requiredOfOld;
     private final boolean isSloppy;
-    private final List<StoreId> owners;
-    private final List<StoreId> newOwners;
-    private final Set<StoreId> kept = new LinkedHashSet<>();
-    private final Set<StoreId> hinted = new LinkedHashSet<>();
+    private final List<DiskId> owners;
+    private final List<DiskId> newOwners;
+    private final Set<DiskId> kept = new LinkedHashSet<>();
+    private final Set<DiskId> hinted = new LinkedHashSet<>();
 
     /**
      * @param required W
      * @param removed nodes that never come back
      */
-    PutDecision(int required, boolean isSloppy, Placement placement, Set<StoreId> removed) {
+    PutDecision(int required, boolean isSloppy, Placement placement, Set<DiskId> removed) {
         this.required = required;
         this.requiredOfOld = ofOldOwners(required, placement, removed);
         this.isSloppy = isSloppy;
@@ -33,31 +33,31 @@ final class PutDecision {
     }
 
     /** How many old owners must hold a write: W, or all that are left. */
-    static int ofOldOwners(int required, Placement placement, Set<StoreId> removed) {
+    static int ofOldOwners(int required, Placement placement, Set<DiskId> removed) {
         if (removed.isEmpty() || placement.move().isEmpty()) {
             return required;
         }
         int left = 0;
-        for (StoreId owner : placement.owners()) {
+        for (DiskId owner : placement.owners()) {
             left += removed.contains(owner) ? 0 : 1;
         }
         return Math.max(1, Math.min(required, left));
     }
 
     /** Repeated acknowledgements of one node count once. */
-    void add(StoreId store) {
+    void add(DiskId store) {
         kept.add(store);
     }
 
-    void addHint(StoreId store) {
+    void addHint(DiskId store) {
         hinted.add(store);
     }
 
-    boolean hasKept(StoreId store) {
+    boolean hasKept(DiskId store) {
         return kept.contains(store);
     }
 
-    boolean keepsHint(StoreId store) {
+    boolean keepsHint(DiskId store) {
         return hinted.contains(store);
     }
 
@@ -67,9 +67,9 @@ final class PutDecision {
                 && (owners == newOwners || count(newOwners) + (countsHints ? hintsFor(newOwners) : 0) >= required);
     }
 
-    private int hintsFor(List<StoreId> set) {
+    private int hintsFor(List<DiskId> set) {
         int count = 0;
-        for (StoreId store : hinted) {
+        for (DiskId store : hinted) {
             count += set.contains(store) ? 0 : 1;
         }
         return count;
@@ -88,9 +88,9 @@ final class PutDecision {
         return required;
     }
 
-    private int count(List<StoreId> set) {
+    private int count(List<DiskId> set) {
         int count = 0;
-        for (StoreId store : set) {
+        for (DiskId store : set) {
             count += kept.contains(store) ? 1 : 0;
         }
         return count;

@@ -16,8 +16,8 @@ import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,11 +51,11 @@ final class ReadOperation {
 
     private Route route; // of all answers of a round: those of two placements may both miss a write
     private GetDecision decision;
-    private List<StoreId> notAsked = List.of();
+    private List<DiskId> notAsked = List.of();
     private Timers.@Nullable Timer timer;
     private @Nullable KeyState own;
     private @Nullable KeyState likelyOwn; // whose digest other owners were asked with before the own record was read
-    private List<StoreId> sameAsLikely = new ArrayList<>();
+    private List<DiskId> sameAsLikely = new ArrayList<>();
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
     private int failures; // of owners, in this round
     private boolean answered;
@@ -192,12 +192,12 @@ final class ReadOperation {
      * are asked for their state.
      */
     private void resumeSame() {
-        List<StoreId> waiting = sameAsLikely;
+        List<DiskId> waiting = sameAsLikely;
         sameAsLikely = new ArrayList<>();
         waiting.forEach(this::repliedSame);
     }
 
-    private void repliedSame(StoreId from) {
+    private void repliedSame(DiskId from) {
         KeyState mine = own;
         KeyState likely = likelyOwn;
         if (mine != null && (likely == null || likely.digest() == mine.digest())) {
@@ -205,7 +205,7 @@ final class ReadOperation {
         } else if (mine == null && likely != null) {
             sameAsLikely.add(from);
         } else if (!answered) {
-            List<StoreId> rest = new ArrayList<>(notAsked);
+            List<DiskId> rest = new ArrayList<>(notAsked);
             rest.add(0, from);
             notAsked = rest;
             askMore(1, 0);
@@ -243,11 +243,11 @@ final class ReadOperation {
 
     private void ask(int count, long digest) {
         int now = Math.min(count, notAsked.size());
-        List<StoreId> targets = notAsked.subList(0, now);
+        List<DiskId> targets = notAsked.subList(0, now);
         notAsked = notAsked.subList(now, notAsked.size());
         int timeout = context.remainingMillis(deadline);
         int thisRound = round;
-        for (StoreId target : targets) {
+        for (DiskId target : targets) {
             RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> {
                 if (thisRound == round) {
                     replied(target, reply);
@@ -258,7 +258,7 @@ final class ReadOperation {
         }
     }
 
-    private void replied(StoreId from, Reply reply) {
+    private void replied(DiskId from, Reply reply) {
         if (reply instanceof Reply.State state) {
             context.latency.add(context.clock.monotonic().nanosSince(started));
             if (hold(state.state())) {
@@ -277,7 +277,7 @@ final class ReadOperation {
         }
     }
 
-    private void answer(StoreId from, KeyState state) {
+    private void answer(DiskId from, KeyState state) {
         decision.add(from, state);
         if (answered) {
             repair();

@@ -13,8 +13,8 @@ import dev.stator.node.version.Dot;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +64,8 @@ final class ReplicaWrites {
     private final Clock.Ticks deadline;
     private final Ending ending;
     private final PutDecision decision;
-    private final StandIns standIns;
-    private final Map<RequestId, StoreId> sent = new HashMap<>(4);
+    private final FallbackAssignment standIns;
+    private final Map<RequestId, DiskId> sent = new HashMap<>(4);
 
     private KeyState state = KeyState.EMPTY;
     private @Nullable Records here; // where this node has written the state by itself
@@ -84,7 +84,7 @@ final class ReplicaWrites {
                 context.settings.isSloppy(),
                 route.placement(),
                 route.view().ring().removed());
-        this.standIns = new StandIns(() -> context.fallbacks(route, key));
+        this.standIns = new FallbackAssignment(() -> context.fallbacks(route, key));
     }
 
     /**
@@ -141,15 +141,15 @@ final class ReplicaWrites {
         };
     }
 
-    private int countAble(List<StoreId> owners) {
+    private int countAble(List<DiskId> owners) {
         int count = 0;
-        for (StoreId owner : owners) {
+        for (DiskId owner : owners) {
             count += canKeep(owner) ? 1 : 0;
         }
         return count;
     }
 
-    private boolean canKeep(StoreId store) {
+    private boolean canKeep(DiskId store) {
         ClusterView view = route.view();
         return view.isReachable(store)
                 && (state.values().isEmpty() ? view.isUsableForDeletes(store) : view.isUsable(store));
@@ -163,7 +163,7 @@ final class ReplicaWrites {
         if (isStopped) {
             return;
         }
-        for (StoreId store : route.placement().writers()) {
+        for (DiskId store : route.placement().writers()) {
             if (!isWrittenHere(store) && !decision.hasKept(store)) {
                 send(store, toSend);
                 if (!canKeep(store)) {
@@ -186,7 +186,7 @@ final class ReplicaWrites {
         timer = context.timers.after(Math.max(0, Math.min(millis, untilDeadline)), this::tick);
     }
 
-    private void send(StoreId store, KeyState toSend) {
+    private void send(DiskId store, KeyState toSend) {
         Calls.Ask ask = store.equals(context.self()) ? null : Calls.Ask.WRITE;
         RequestId id = context.calls.open(store, ask, reply -> replied(store, reply));
         sent.put(id, store);
@@ -195,7 +195,7 @@ final class ReplicaWrites {
         context.send(store, new Request.Write(id, route.fence(), key, timeout, toSend, isHandoff));
     }
 
-    private void askToStandIn(StoreId owner) {
+    private void askToStandIn(DiskId owner) {
         if (standIns.hasOne(owner)) {
             return;
         }
@@ -204,7 +204,7 @@ final class ReplicaWrites {
             standIns.appoint(owner, context.self());
             return;
         }
-        StoreId fallback = standIns.appointNext(owner);
+        DiskId fallback = standIns.appointNext(owner);
         if (fallback != null) {
             RequestId id = context.calls.open(fallback, reply -> repliedFor(owner, fallback, reply));
             sent.put(id, fallback);
@@ -218,11 +218,11 @@ final class ReplicaWrites {
     }
 
     /** Has this node written the state as the owner {@code store}? */
-    private boolean isWrittenHere(StoreId store) {
+    private boolean isWrittenHere(DiskId store) {
         return here == context.records && store.equals(context.self());
     }
 
-    private void replied(StoreId from, Reply reply) {
+    private void replied(DiskId from, Reply reply) {
         sent.remove(reply.id());
         if (reply instanceof Reply.Kept) {
             add(from);
@@ -242,7 +242,7 @@ final class ReplicaWrites {
         return reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.BUSY;
     }
 
-    private void repliedFor(StoreId owner, StoreId fallback, Reply reply) {
+    private void repliedFor(DiskId owner, DiskId fallback, Reply reply) {
         sent.remove(reply.id());
         if (reply instanceof Reply.Kept) {
             decision.addHint(fallback);
@@ -262,7 +262,7 @@ final class ReplicaWrites {
         return reply.isStale();
     }
 
-    private void add(StoreId store) {
+    private void add(DiskId store) {
         decision.add(store);
         endIfEnough();
     }
@@ -287,7 +287,7 @@ final class ReplicaWrites {
             stage = Stage.HINTS_COUNT;
             wakeAfter(resendMillis());
             endIfEnough();
-            for (StoreId store : route.placement().writers()) {
+            for (DiskId store : route.placement().writers()) {
                 if (stage != Stage.ENDED && !isWrittenHere(store) && !decision.hasKept(store)) {
                     askToStandIn(store);
                 }
@@ -296,7 +296,7 @@ final class ReplicaWrites {
         }
         forgetSent();
         standIns.retry();
-        for (StoreId store : route.placement().writers()) {
+        for (DiskId store : route.placement().writers()) {
             if (!isWrittenHere(store) && !decision.hasKept(store) && !isStoodInFor(store)) {
                 standIns.failed(store);
                 if (canKeep(store)) { // otherwise sendAll asks
@@ -307,8 +307,8 @@ final class ReplicaWrites {
         sendAll(state);
     }
 
-    private boolean isStoodInFor(StoreId owner) {
-        StoreId fallback = standIns.of(owner);
+    private boolean isStoodInFor(DiskId owner) {
+        DiskId fallback = standIns.of(owner);
         return fallback != null && decision.keepsHint(fallback);
     }
 

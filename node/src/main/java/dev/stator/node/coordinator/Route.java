@@ -2,8 +2,8 @@ package dev.stator.node.coordinator;
 
 import dev.stator.node.message.Fence;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.List;
 
 /** The view of the cluster and the placement of the key under which an operation sends its requests. */
@@ -17,7 +17,7 @@ record Route(ClusterView view, Placement placement) {
         return placement.owners().size() == 1;
     }
 
-    List<StoreId> readers() {
+    List<DiskId> readers() {
         return placement.readers();
     }
 }

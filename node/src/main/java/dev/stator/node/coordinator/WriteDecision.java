@@ -68,7 +68,7 @@ sealed interface WriteDecision {
             ClientWrite write,
             KeyState own,
             boolean ownCounts,
-            AskDecision asked,
+            ReadBeforeWriteDecision asked,
             long now,
             boolean isClockRight) {
         return settings.keepsLastOnly()
@@ -95,7 +95,7 @@ sealed interface WriteDecision {
             ClientWrite write,
             KeyState own,
             boolean ownCounts,
-            AskDecision asked,
+            ReadBeforeWriteDecision asked,
             int readQuorum,
             long now,
             Limits limits) {
@@ -136,7 +136,12 @@ sealed interface WriteDecision {
      * owner was asked, so a delete cannot know that there is nothing to delete.
      */
     static WriteDecision ofRegister(
-            ClientWrite write, KeyState own, boolean ownCounts, AskDecision asked, int readQuorum, long now) {
+            ClientWrite write,
+            KeyState own,
+            boolean ownCounts,
+            ReadBeforeWriteDecision asked,
+            int readQuorum,
+            long now) {
         KeyState all = asked.mergedWith(own);
         return early(write, own, all, ownCounts, asked, readQuorum, now)
                 .orElseGet(() -> new NewVersion(
@@ -148,7 +153,7 @@ sealed interface WriteDecision {
             KeyState own,
             KeyState all,
             boolean ownCounts,
-            AskDecision asked,
+            ReadBeforeWriteDecision asked,
             int readQuorum,
             long now) {
         List<KnownWrite> here = own.dotsOf(write.identity());
@@ -190,7 +195,7 @@ sealed interface WriteDecision {
     }
 
     /** A plain write has seen what each answer showed, even if another answer knows it to be replaced. */
-    private static CausalContext seenIn(KeyState own, AskDecision asked) {
+    private static CausalContext seenIn(KeyState own, ReadBeforeWriteDecision asked) {
         CausalContext seen = CausalContext.of(own);
         for (KeyState answer : asked.states()) {
             seen = seen.union(CausalContext.of(answer));
@@ -204,7 +209,7 @@ sealed interface WriteDecision {
                 .toList();
     }
 
-    private static List<KnownWrite> recentOf(AskDecision asked) {
+    private static List<KnownWrite> recentOf(ReadBeforeWriteDecision asked) {
         List<KnownWrite> recent = new ArrayList<>();
         for (KeyState answer : asked.states()) {
             recent.addAll(answer.recent());

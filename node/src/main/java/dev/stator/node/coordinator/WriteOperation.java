@@ -17,8 +17,8 @@ import dev.stator.node.version.Dot;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>ASKING: with fewer than W nodes in reach the write is rejected. A write without a context, or with a condition,
- *       asks other nodes what they know ({@link Asking}). A put is never refused for missing reads.
+ *       asks other nodes what they know ({@link ReadBeforeWrite}). A put is never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
  *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
- *       the client still waits ({@link Presence}).
+ *       the client still waits ({@link RequesterCheck}).
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
  * </ol>
@@ -64,12 +64,12 @@ final class WriteOperation {
     private final Key key;
     private final Clock.Ticks deadline;
     private final Attempt attempt;
-    private final Presence presence;
+    private final RequesterCheck presence;
     private final Ending ending;
     private final Runnable restart = this::start;
 
     private Phase phase = Phase.ASKING;
-    private AskDecision asked = new AskDecision(0);
+    private ReadBeforeWriteDecision asked = new ReadBeforeWriteDecision(0);
     private Runnable stopAsking = () -> {};
     private KeyState fetched = KeyState.EMPTY;
     private Timers.Timer timer = Timers.Timer.NONE;
@@ -85,7 +85,7 @@ final class WriteOperation {
         this.write = write;
         this.key = write.key();
         this.attempt = attempt;
-        this.presence = new Presence(requester, context.telemetry);
+        this.presence = new RequesterCheck(requester, context.telemetry);
         this.deadline = attempt.deadline();
         this.records = context.records;
         this.ending = ending;
@@ -117,9 +117,11 @@ final class WriteOperation {
             return;
         }
         phase = Phase.ASKING;
-        asked = new AskDecision(AskDecision.othersToAsk(context.settings, write, attempt, isOwner));
+        asked = new ReadBeforeWriteDecision(
+                ReadBeforeWriteDecision.othersToAsk(context.settings, write, attempt, isOwner));
         fetched = KeyState.EMPTY;
-        boolean needsHints = context.isBehind(route, key) && AskDecision.readsFirst(context.settings, write, attempt);
+        boolean needsHints =
+                context.isBehind(route, key) && ReadBeforeWriteDecision.readsFirst(context.settings, write, attempt);
         if (asked.isEnough() && !needsHints) {
             takeKey(route);
         } else if (attempt.askFirst()) {
@@ -143,22 +145,23 @@ final class WriteOperation {
     }
 
     private void askOthers(Route route) {
-        Asking asking = new Asking(context, route, write, attempt, asked, new Asking.Driver() {
-            @Override
-            public void after(long millis, Runnable then) {
-                WriteOperation.this.wait(millis, then);
-            }
+        ReadBeforeWrite asking =
+                new ReadBeforeWrite(context, route, write, attempt, asked, new ReadBeforeWrite.Driver() {
+                    @Override
+                    public void after(long millis, Runnable then) {
+                        WriteOperation.this.wait(millis, then);
+                    }
 
-            @Override
-            public void asked() {
-                takeKey(route);
-            }
+                    @Override
+                    public void asked() {
+                        takeKey(route);
+                    }
 
-            @Override
-            public void stale() {
-                awaitNewerRing(route);
-            }
-        });
+                    @Override
+                    public void stale() {
+                        awaitNewerRing(route);
+                    }
+                });
         stopAsking = asking::stop;
         asking.start();
     }
@@ -296,8 +299,8 @@ final class WriteOperation {
     }
 
     private void fetch(Route route) {
-        Optional<StoreId> owner = asked.ownerThatKnows(write.identity());
-        StoreId from = owner.or(() -> asked.fallbackThatKnows(write.identity())).orElseThrow();
+        Optional<DiskId> owner = asked.ownerThatKnows(write.identity());
+        DiskId from = owner.or(() -> asked.fallbackThatKnows(write.identity())).orElseThrow();
         RequestId id = context.calls.open(from, Calls.Ask.READ, reply -> {
             if (phase != Phase.TAKING) {
                 return;
@@ -309,7 +312,7 @@ final class WriteOperation {
                         null); // it was done, and has been replaced too often since to be remembered
             } else if (reply instanceof Reply.State state) {
                 fetched = state.state();
-                asked = new AskDecision(0); // what that owner knew is in what was fetched
+                asked = new ReadBeforeWriteDecision(0); // what that owner knew is in what was fetched
                 records.take(key, taker(route, false));
             } else if (reply.isStale()) {
                 awaitNewerRing(route);
@@ -357,7 +360,7 @@ final class WriteOperation {
     /** Hints with a deleted value would take their space until the owners have room. */
     private void emptyHints(Route route, KeyState state) {
         if (write.isDelete()) {
-            for (StoreId holder : asked.hintHolders()) {
+            for (DiskId holder : asked.hintHolders()) {
                 context.send(
                         holder, new Request.Hint(context.calls.unanswered(), route.fence(), key, remaining(), state));
             }

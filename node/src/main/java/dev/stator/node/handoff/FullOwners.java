@@ -11,8 +11,8 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class FullOwners {
      * @param witnesses the owners that have had room all the time
      * @param seen when an owner was last known to be full, or a fallback to keep a COUNTED hint
      */
-    private record Behind(Set<StoreId> witnesses, boolean isFull, Clock.Ticks seen) {}
+    private record Behind(Set<DiskId> witnesses, boolean isFull, Clock.Ticks seen) {}
 
     private final Settings settings;
     private final Ports ports;
@@ -132,7 +132,7 @@ public final class FullOwners {
         Behind before = behind.get(partition);
         boolean isFull = placement.writers().stream().anyMatch(owner -> next.disk(owner) == DiskState.FULL);
         if (isAfterRestart || isFull && isAnyFull || before != null && before.isFull()) {
-            Set<StoreId> witnesses = new HashSet<>(before == null ? placement.readers() : before.witnesses());
+            Set<DiskId> witnesses = new HashSet<>(before == null ? placement.readers() : before.witnesses());
             witnesses.removeIf(owner -> isAfterRestart || next.disk(owner) == DiskState.FULL);
             behind.put(partition, new Behind(witnesses, isFull, now));
         }

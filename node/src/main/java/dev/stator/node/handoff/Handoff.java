@@ -13,9 +13,9 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Each hint is sent, whole, to every present owner that is in reach and not known to hold it, as a replica write
  *       under the present fence. {@link ReplayWindow} limits how many are under way.
  *   <li>A hint is dropped when all owners hold it durably and it has not changed meanwhile. Once W owners hold it, it
- *       is BEST_EFFORT, and {@link Expiry} may drop it some hours later.
+ *       is BEST_EFFORT, and {@link HintExpiry} may drop it some hours later.
  *   <li>After a pass that delivered a hint, the next one begins at once. Otherwise the pause grows each time, until a
  *       node comes back or the ring changes.
  * </ol>
@@ -54,7 +54,7 @@ public final class Handoff {
      */
     private static final long PARTLY_BYTES_MAX = 64 << 20;
 
-    private final StoreId self;
+    private final DiskId self;
     private final HintBook book;
     private final LocalCopy local;
     private final Clock clock;
@@ -66,10 +66,10 @@ public final class Handoff {
     private final Deque<Storage.Entry> page = new ArrayDeque<>();
     private final int writeQuorum;
     private final AwakeTime awake;
-    private final Expiry expiry;
-    private final Map<Key, Delivery> halfDelivered = new LinkedHashMap<>() {
+    private final HintExpiry expiry;
+    private final Map<Key, HintDelivery> halfDelivered = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Delivery> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Key, HintDelivery> eldest) {
             return size() > REMEMBERED_MAX; // the hint is then sent to all owners again
         }
     };
@@ -96,13 +96,7 @@ public final class Handoff {
      * @param expiryMillis how long BEST_EFFORT hints are kept, at least
      */
     public Handoff(
-            StoreId self,
-            int writeQuorum,
-            long expiryMillis,
-            HintBook book,
-            LocalCopy local,
-            Ports ports,
-            Calls calls) {
+            DiskId self, int writeQuorum, long expiryMillis, HintBook book, LocalCopy local, Ports ports, Calls calls) {
         this.self = self;
         this.writeQuorum = writeQuorum;
         this.book = book;
@@ -113,8 +107,8 @@ public final class Handoff {
         this.telemetry = ports.telemetry();
         this.calls = calls;
         this.nextPass = clock.monotonic();
-        this.awake = new AwakeTime(ports.storage(), Math.max(1, expiryMillis / Expiry.UNITS));
-        this.expiry = new Expiry(book, awake, timers);
+        this.awake = new AwakeTime(ports.storage(), Math.max(1, expiryMillis / HintExpiry.UNITS));
+        this.expiry = new HintExpiry(book, awake, timers);
     }
 
     /** @param report gets each sweep number that is drained here, in ascending order (PROTOCOL rule 14) */
@@ -215,7 +209,7 @@ public final class Handoff {
     private boolean isWorthATry(int next, ClusterView now) {
         Placement placement = now.ring().placement(next);
         int inReach = 0;
-        for (StoreId writer : placement.writers()) {
+        for (DiskId writer : placement.writers()) {
             inReach += now.isReachable(writer) ? 1 : 0;
         }
         boolean isWorthWeakening = inReach >= writeQuorum && book.isAnyCounted(next);
@@ -241,11 +235,12 @@ public final class Handoff {
         KeyState state = found.record().state();
         long born = found.record().mark().born();
         Placement placement = now.placementOf(key);
-        List<StoreId> writers = placement.writers();
-        Delivery before = halfDelivered.get(key);
-        Delivery delivery = before != null && before.state().equals(state) ? before : new Delivery(state, writers);
+        List<DiskId> writers = placement.writers();
+        HintDelivery before = halfDelivered.get(key);
+        HintDelivery delivery =
+                before != null && before.state().equals(state) ? before : new HintDelivery(state, writers);
         halfDelivered.put(key, delivery);
-        for (StoreId target : delivery.missing(writers)) {
+        for (DiskId target : delivery.missing(writers)) {
             if (target.equals(self)) {
                 window.begun();
                 Clock.Ticks begun = clock.monotonic();
@@ -258,11 +253,11 @@ public final class Handoff {
     }
 
     /** A full disk would refuse values in every pass. */
-    private static boolean takes(ClusterView now, StoreId target, KeyState state) {
+    private static boolean takes(ClusterView now, DiskId target, KeyState state) {
         return now.disk(target).takesWrites() || state.values().isEmpty();
     }
 
-    private void send(ClusterView now, Placement placement, Key key, Delivery delivery, StoreId target) {
+    private void send(ClusterView now, Placement placement, Key key, HintDelivery delivery, DiskId target) {
         window.begun();
         Clock.Ticks begun = clock.monotonic();
         RequestId id = calls.open(
@@ -275,7 +270,7 @@ public final class Handoff {
     }
 
     private void ended(
-            Placement placement, Key key, Delivery delivery, StoreId target, Clock.Ticks begun, boolean isKept) {
+            Placement placement, Key key, HintDelivery delivery, DiskId target, Clock.Ticks begun, boolean isKept) {
         window.ended(isKept ? clock.monotonic().nanosSince(begun) : Long.MAX_VALUE);
         ClusterView now = view;
         // an acknowledgement under another placement counts for nothing: other nodes may be owners by now

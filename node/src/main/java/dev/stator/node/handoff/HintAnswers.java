@@ -1,7 +1,7 @@
 package dev.stator.node.handoff;
 
 import dev.stator.node.message.Reply;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.Set;
  * @param witnesses the owners that had room for every write
  * @param overlap how many owners show each write that is with W owners: N-W+1, or R if that is less
  */
-public record HintAnswers(Map<StoreId, Reply> replies, List<StoreId> silent, Set<StoreId> witnesses, int overlap) {
+public record HintAnswers(Map<DiskId, Reply> replies, List<DiskId> silent, Set<DiskId> witnesses, int overlap) {
     /** For a partition whose owners had room. */
     public static final HintAnswers NOT_NEEDED = new HintAnswers(Map.of(), List.of(), Set.of(), 0);
 
@@ -27,7 +27,7 @@ public record HintAnswers(Map<StoreId, Reply> replies, List<StoreId> silent, Set
     }
 
     /** Do the answers of these owners leave no write hidden by a full disk? */
-    public boolean isConclusiveWith(Collection<StoreId> owners) {
+    public boolean isConclusiveWith(Collection<DiskId> owners) {
         return isComplete()
                 || owners.size() >= ownersRequired()
                 || owners.stream().filter(witnesses::contains).count() >= overlap;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link #forget} drops a hint only if it still has the state that all owners hold.
  *   <li>Every hint begins as COUNTED: it may be one of the W copies of an acknowledged write. {@link #weaken} makes it
  *       BEST_EFFORT once W owners hold the same state. A merge makes it COUNTED again (PROTOCOL §5).
- *   <li>Each hint names the sweep number of its oldest part, and {@link Drain} counts them (PROTOCOL rule 14).
+ *   <li>Each hint names the sweep number of its oldest part, and {@link HintDrain} counts them (PROTOCOL rule 14).
  * </ol>
  *
  * One loop, except for {@link #shown}.
@@ -71,7 +71,7 @@ public final class HintBook {
     private final int shards;
     private final int partitions;
     private final long bytesMax;
-    private final Drain drain;
+    private final HintDrain drain;
     private final NavigableMap<Integer, Amount> amounts = new TreeMap<>();
     private final Set<Key> unread = new HashSet<>(); // counted though they could not be read
     private volatile Map<Integer, Amount> shown = Map.of(); // for other threads
@@ -90,7 +90,7 @@ public final class HintBook {
         this.timers = ports.timers();
         this.telemetry = ports.telemetry();
         this.records = new Records(storage, Table.HINTS, telemetry, 0, new Counting());
-        this.drain = new Drain(clock.monotonic());
+        this.drain = new HintDrain(clock.monotonic());
         this.shard = shard;
         this.shards = shards;
         this.partitions = partitions;
@@ -310,7 +310,7 @@ public final class HintBook {
     /** Drops a hint that has been BEST_EFFORT for long enough, unless something was merged into it meanwhile. */
     void expire(Key key, long units) {
         records.take(key, RecordReader.ifFound(record -> {
-            if (Expiry.isExpired(record.mark(), units)) {
+            if (HintExpiry.isExpired(record.mark(), units)) {
                 telemetry.count(Telemetry.Counter.HINT_EXPIRED);
                 drop(key, record.mark().born());
             }

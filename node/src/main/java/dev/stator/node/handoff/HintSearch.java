@@ -7,9 +7,9 @@ import dev.stator.node.port.Calls;
 import dev.stator.node.port.Network;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,16 +44,16 @@ final class HintSearch {
     private final Context context;
     private final ClusterView view;
     private final Placement placement;
-    private final List<StoreId> fallbacks;
-    private final Set<StoreId> witnesses;
+    private final List<DiskId> fallbacks;
+    private final Set<DiskId> witnesses;
     private final Consumer<HintAnswers> then;
-    private final Map<RequestId, StoreId> awaited = new LinkedHashMap<>();
-    private final Map<StoreId, Reply> replies = new LinkedHashMap<>();
+    private final Map<RequestId, DiskId> awaited = new LinkedHashMap<>();
+    private final Map<DiskId, Reply> replies = new LinkedHashMap<>();
     private Timers.Timer timer = Timers.Timer.NONE;
     private boolean isPatienceOver;
     private boolean isEnded;
 
-    HintSearch(Context context, ClusterView view, int partition, Set<StoreId> witnesses, Consumer<HintAnswers> then) {
+    HintSearch(Context context, ClusterView view, int partition, Set<DiskId> witnesses, Consumer<HintAnswers> then) {
         this.context = context;
         this.view = view;
         this.placement = view.ring().placement(partition);
@@ -63,10 +63,10 @@ final class HintSearch {
     }
 
     /** Both nodes of a move may keep hints, also the one that reads ask. */
-    private static List<StoreId> fallbacks(ClusterView view, int partition) {
-        List<StoreId> fallbacks = new ArrayList<>();
+    private static List<DiskId> fallbacks(ClusterView view, int partition) {
+        List<DiskId> fallbacks = new ArrayList<>();
         int withRoom = 0;
-        for (StoreId store : PreferenceList.of(view.ring(), partition).fallbacks()) {
+        for (DiskId store : PreferenceList.of(view.ring(), partition).fallbacks()) {
             if (fallbacks.size() < FALLBACKS_MAX || view.hasAmpleRoom(store)) {
                 fallbacks.add(store);
             }
@@ -75,7 +75,7 @@ final class HintSearch {
             }
         }
         view.ring().placement(partition).move().ifPresent(move -> {
-            for (StoreId store : List.of(move.from(), move.to())) {
+            for (DiskId store : List.of(move.from(), move.to())) {
                 if (!fallbacks.contains(store) && !view.ring().removed().contains(store)) {
                     fallbacks.add(store);
                 }
@@ -85,7 +85,7 @@ final class HintSearch {
     }
 
     void start(long waitMillis, Function<RequestId, Message> question) {
-        for (StoreId store : fallbacks) {
+        for (DiskId store : fallbacks) {
             if (view.isReachable(store)) {
                 awaited.put(context.calls().open(store, reply -> replied(store, reply)), store);
             }
@@ -107,7 +107,7 @@ final class HintSearch {
         endIfEnough();
     }
 
-    private void replied(StoreId from, Reply reply) {
+    private void replied(DiskId from, Reply reply) {
         awaited.remove(reply.id());
         if (reply instanceof Reply.State || reply instanceof Reply.Keys) {
             replies.put(from, reply);
@@ -121,12 +121,12 @@ final class HintSearch {
         }
     }
 
-    private List<StoreId> ownersInReach() {
+    private List<DiskId> ownersInReach() {
         return placement.readers().stream().filter(view::isReachable).toList();
     }
 
     private HintAnswers answers() {
-        List<StoreId> silent =
+        List<DiskId> silent =
                 fallbacks.stream().filter(store -> !replies.containsKey(store)).toList();
         return new HintAnswers(replies, silent, witnesses, context.overlap());
     }

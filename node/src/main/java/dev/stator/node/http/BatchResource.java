@@ -13,11 +13,11 @@ final class BatchResource {
     static final int VERSION_BYTES_MAX = 8 << 20;
 
     /** What all batches of a node share. */
-    record Means(KeyResource keys, ExchangeHandler.Budgets budgets, int maxValueBytes) {}
+    record BatchContext(KeyResource keys, ExchangeHandler.Budgets budgets, int maxValueBytes) {}
 
-    private final Means means;
+    private final BatchContext means;
 
-    BatchResource(Means means) {
+    BatchResource(BatchContext means) {
         this.means = means;
     }
 
@@ -30,7 +30,7 @@ final class BatchResource {
         KeyResource.requireNoEncoding(headers, "a batch takes no Content-Encoding: send it uncompressed");
         byte[] body = request.body();
         Checksums.verify(headers, body);
-        BatchRun.Terms terms = new BatchRun.Terms(timeout, client, RequestOptions.isRetry(headers));
+        BatchRun.BatchOptions terms = new BatchRun.BatchOptions(timeout, client, RequestOptions.isRetry(headers));
         new BatchRun(means, terms, request.loop(), then).start(body);
     }
 

@@ -39,10 +39,10 @@ final class BatchRun {
      *
      * @param isRetry whether an earlier attempt of the batch may still arrive
      */
-    record Terms(int timeoutMillis, Requester client, boolean isRetry) {}
+    record BatchOptions(int timeoutMillis, Requester client, boolean isRetry) {}
 
-    private final BatchResource.Means means;
-    private final Terms terms;
+    private final BatchResource.BatchContext means;
+    private final BatchOptions terms;
     private final EventExecutor loop;
     private final Consumer<Answer> then;
     private final long startedNanos = System.nanoTime();
@@ -59,7 +59,7 @@ final class BatchRun {
     private boolean isAnswered;
 
     /** @param then gets the answer, on the loop */
-    BatchRun(BatchResource.Means means, Terms terms, EventExecutor loop, Consumer<Answer> then) {
+    BatchRun(BatchResource.BatchContext means, BatchOptions terms, EventExecutor loop, Consumer<Answer> then) {
         this.means = means;
         this.terms = terms;
         this.loop = loop;

@@ -4,11 +4,11 @@ import dev.stator.node.kernel.Gateway;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -111,7 +111,7 @@ final class ConsolePages {
      */
     private static Map<String, Object> ring(RingState ring) {
         int step = Math.max(1, ring.partitions() / PARTITIONS_SHOWN_MAX);
-        List<StoreId> members = List.copyOf(ring.members().keySet());
+        List<DiskId> members = List.copyOf(ring.members().keySet());
         List<List<Integer>> owners = new ArrayList<>();
         List<Map<String, Object>> moves = new ArrayList<>();
         int moving = 0;
@@ -130,14 +130,14 @@ final class ConsolePages {
         body.put("partitions", ring.partitions());
         body.put("step", step);
         body.put("members", members.stream().map(member -> nameOf(ring, member)).toList());
-        body.put("stores", members.stream().map(StoreId::toString).toList());
+        body.put("stores", members.stream().map(DiskId::toString).toList());
         body.put("owners", owners);
         body.put("moving", moving);
         body.put("moves", moves);
         return body;
     }
 
-    private static String nameOf(RingState ring, StoreId store) {
+    private static String nameOf(RingState ring, DiskId store) {
         return ring.member(store).map(Member::name).orElseGet(store::toString);
     }
 

@@ -106,7 +106,7 @@ public final class HttpServer {
         this.router = new Router(
                 keys,
                 new KeyListResource(gateway, store.settings(), keys),
-                new BatchResource(new BatchResource.Means(keys, budgets, maxValueBytes)),
+                new BatchResource(new BatchResource.BatchContext(keys, budgets, maxValueBytes)),
                 new RingResource(view, store));
         Map<EventExecutor, LoopPolls> polls = new HashMap<>();
         at.loops().forEach(loop -> polls.put(loop, new LoopPolls(loop)));

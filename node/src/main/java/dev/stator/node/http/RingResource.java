@@ -1,13 +1,13 @@
 package dev.stator.node.http;
 
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.PreferenceList;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.Shares;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -55,8 +55,8 @@ final class RingResource {
     /** The ring's members with their shares, also for the admin port. */
     static List<Map<String, Object>> members(ClusterView view) {
         RingState ring = view.ring();
-        Map<StoreId, Double> target = Shares.target(ring);
-        Map<StoreId, Double> actual = Shares.actual(ring);
+        Map<DiskId, Double> target = Shares.target(ring);
+        Map<DiskId, Double> actual = Shares.actual(ring);
         List<Map<String, Object>> members = new ArrayList<>();
         boolean slowMarksCount = view.slowMarksCount(ring.members().keySet());
         for (Member member : ring.members().values()) {
@@ -99,7 +99,7 @@ final class RingResource {
         List<Map<String, Object>> owners = new ArrayList<>();
         list.owners().forEach(owner -> owners.add(located(now, owner)));
         List<Map<String, Object>> fallbacks = new ArrayList<>();
-        for (StoreId fallback : list.fallbacks()) {
+        for (DiskId fallback : list.fallbacks()) {
             if (fallbacks.size() == FALLBACKS_SHOWN) {
                 break;
             }
@@ -114,7 +114,7 @@ final class RingResource {
         return body;
     }
 
-    private static Map<String, Object> located(ClusterView view, StoreId store) {
+    private static Map<String, Object> located(ClusterView view, DiskId store) {
         Member member = view.ring().member(store).orElseThrow();
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("name", member.name());

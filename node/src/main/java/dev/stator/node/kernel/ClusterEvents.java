@@ -1,6 +1,6 @@
 package dev.stator.node.kernel;
 
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.rollback.RollbackGuard;
 import dev.stator.ring.RingState;
@@ -12,5 +12,5 @@ public interface ClusterEvents extends RollbackGuard.Events {
 
     void memberChanged(MemberRecord before, MemberRecord now);
 
-    void superseded(Life own, Life later);
+    void superseded(Generation own, Generation later);
 }

@@ -3,7 +3,7 @@ package dev.stator.node.kernel;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.port.Clock;
 import dev.stator.node.view.ClusterView;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +16,18 @@ import java.util.TreeMap;
  * @param bestEffort how many of them W owners hold already; these are dropped after some hours (PROTOCOL §5)
  * @param oldestMillis the age of the oldest hint, counted from the start of this process at most
  */
-public record HintedFor(StoreId target, int hints, int bestEffort, long bytes, long oldestMillis) {
+public record HintedFor(DiskId target, int hints, int bestEffort, long bytes, long oldestMillis) {
     static List<HintedFor> of(Map<Integer, HintBook.Amount> byPartition, ClusterView view, Clock.Ticks now) {
-        Map<StoreId, HintedFor> byTarget = new TreeMap<>();
+        Map<DiskId, HintedFor> byTarget = new TreeMap<>();
         byPartition.forEach((partition, amount) -> {
-            List<StoreId> writers = view.ring().placement(partition).writers();
-            List<StoreId> targets = new ArrayList<>(
+            List<DiskId> writers = view.ring().placement(partition).writers();
+            List<DiskId> targets = new ArrayList<>(
                     writers.stream().filter(store -> !view.isReachable(store)).toList());
             if (targets.isEmpty()) {
                 targets.add(writers.get(0));
             }
             long age = now.nanosSince(amount.since()) / 1_000_000;
-            for (StoreId target : targets) {
+            for (DiskId target : targets) {
                 byTarget.merge(
                         target,
                         new HintedFor(target, amount.hints(), amount.weak(), amount.bytes(), age),

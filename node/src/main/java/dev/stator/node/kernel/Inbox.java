@@ -1,15 +1,15 @@
 package dev.stator.node.kernel;
 
 import dev.stator.node.message.Message;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * Where the network adapter delivers messages. Any thread; never blocks. The right shard's loop does the work later.
  */
 public interface Inbox {
     /** A message from another node of this cluster, whose identity the adapter has proven. */
-    void receive(StoreId from, Message message);
+    void receive(DiskId from, Message message);
 
     /** A connection to that node works, or no longer works. This only steers routing. */
-    void reachable(StoreId store, boolean reachable);
+    void reachable(DiskId store, boolean reachable);
 }

@@ -5,17 +5,17 @@ import dev.stator.node.handoff.HintBook;
 import dev.stator.node.listing.Stretch;
 import dev.stator.node.membership.SweepKeeper;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RingMessage;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
@@ -25,11 +25,11 @@ import dev.stator.node.rollback.PeerGate;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,19 +41,19 @@ import org.jspecify.annotations.Nullable;
  * One node: its shards, each on its loop, and the ring on shard 0's loop. Each event from outside moves to its loop,
  * with one hop at most. Any thread may call; no method blocks.
  */
-public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
-    public record Seat(Shard shard, Loop loop) {}
+public final class Kernel implements Gateway, Inbox, RingControl, GenerationControl {
+    public record ShardOnLoop(Shard shard, Loop loop) {}
 
-    private final StoreId self;
+    private final DiskId self;
     private final int partitions;
     private final int writeQuorum;
-    private final List<Seat> seats;
+    private final List<ShardOnLoop> seats;
     private final PeerGate peerGate;
     private final Clock clock;
     private final RingKeeper ringKeeper;
     private final PeerStatus peerStatus;
     private final SweepKeeper sweepKeeper;
-    private final Settling settling;
+    private final RingSettling settling;
     private final TransferPermits permits;
     private final ClusterEvents events;
     private final NodeLinks links;
@@ -66,7 +66,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
      * @param gatedNetwork that all shards send through
      */
     public Kernel(
-            List<Seat> seats,
+            List<ShardOnLoop> seats,
             Ports ports,
             GatedNetwork gatedNetwork,
             MembershipStart membership,
@@ -89,23 +89,23 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
                 this.seats.size(),
                 config.lifetimes().sweepMillis(),
                 new NotedSweep(ports, this::adoptSweep, this::sweepChanged));
-        this.settling = new Settling(ports, this::syncShards, this::settled, this::isInDoubt);
+        this.settling = new RingSettling(ports, this::syncShards, this::settled, this::isInDoubt);
         this.permits = new TransferPermits(config.transfersMax());
         gatedNetwork.guardedBy(new GatedNetwork.Guard() {
             @Override
-            public boolean isTrusted(StoreId to) {
+            public boolean isTrusted(DiskId to) {
                 return Kernel.this.isTrusted(to);
             }
 
             @Override
-            public void untrusted(StoreId to, Message message) {
+            public void untrusted(DiskId to, Message message) {
                 on(Kernel.this.seats.get(0), () -> peerGate.send(to, message, isInDoubt()));
             }
         });
     }
 
     public void start(Optional<RingState> persisted) {
-        for (Seat seat : seats) {
+        for (ShardOnLoop seat : seats) {
             Shard shard = seat.shard();
             int index = shard.config().index();
             seat.loop()
@@ -192,7 +192,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
 
     @Override
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {
-        Seat seat = seatOf(key);
+        ShardOnLoop seat = seatOf(key);
         if (isInDoubt()) {
             on(seat, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
         } else {
@@ -202,13 +202,13 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
 
     @Override
     public void keys(KeysQuery query, int timeoutMillis, Consumer<KeysOutcome> then) {
-        Seat home = seatOf(query.from().partition());
+        ShardOnLoop home = seatOf(query.from().partition());
         if (isInDoubt()) {
             on(home, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
             return;
         }
         Stretch.Shards shards = (question, answer) -> {
-            Seat seat = seatOf(question.from().partition());
+            ShardOnLoop seat = seatOf(question.from().partition());
             on(seat, () -> seat.shard().keys(question, stretch -> on(home, () -> answer.accept(stretch))));
         };
         on(home, () -> home.shard().keys(query, timeoutMillis, shards, then));
@@ -216,7 +216,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
 
     @Override
     public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
-        Seat seat = seatOf(write.key());
+        ShardOnLoop seat = seatOf(write.key());
         if (isInDoubt()) {
             on(seat, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
         } else {
@@ -225,18 +225,18 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     }
 
     @Override
-    public void receive(StoreId from, Message message) {
+    public void receive(DiskId from, Message message) {
         if (message instanceof Request request) {
             pullRingIfNewer(from, request.epoch());
             if (isTrusted(from, message)) {
-                Seat seat = seatOf(request.key());
+                ShardOnLoop seat = seatOf(request.key());
                 Clock.Ticks arrived = clock.monotonic();
                 handOver(seat, () -> seat.shard().receive(from, request, arrived));
             }
         } else if (message instanceof PartitionRequest question) {
             pullRingIfNewer(from, question.fence().epoch());
             if (isTrusted(from, message) && question.partition() < partitions) {
-                Seat seat = seatOf(question.partition());
+                ShardOnLoop seat = seatOf(question.partition());
                 handOver(seat, () -> seat.shard().receive(from, question));
             }
         } else if (message instanceof Reply reply) {
@@ -245,7 +245,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
             }
             int index = reply.id().shard();
             if (isTrusted(from, message) && index < seats.size()) { // otherwise of an earlier life with more shards
-                Seat seat = seats.get(index);
+                ShardOnLoop seat = seats.get(index);
                 handOver(seat, () -> seat.shard().receive(from, reply));
             }
         } else if (message instanceof RingMessage ringMessage) {
@@ -264,12 +264,12 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
      * May messages about data be exchanged with that node (PROTOCOL rule 20)? Not while this node is in doubt, nor
      * before the other one has compared what it remembers of this one.
      */
-    private boolean isTrusted(StoreId store) {
+    private boolean isTrusted(DiskId store) {
         return !isInDoubt() && peerStatus.lives().hasCompared(store);
     }
 
     /** The same for a message that has arrived. If it may not pass, {@link PeerGate} handles it. */
-    private boolean isTrusted(StoreId from, Message message) {
+    private boolean isTrusted(DiskId from, Message message) {
         if (isTrusted(from)) {
             return true;
         }
@@ -298,7 +298,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
         return !peerStatus.rollbackGuard().isCleared() && !isInDoubt();
     }
 
-    private void pullRingIfNewer(StoreId from, long epoch) {
+    private void pullRingIfNewer(DiskId from, long epoch) {
         ClusterView now = view;
         if (now == null || epoch > now.ring().epoch().number()) {
             on(seats.get(0), () -> ringKeeper.pullIfNewer(from, epoch));
@@ -306,7 +306,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     }
 
     @Override
-    public void reachable(StoreId store, boolean reachable) {
+    public void reachable(DiskId store, boolean reachable) {
         on(seats.get(0), () -> peerStatus.connected(store, reachable));
     }
 
@@ -337,11 +337,11 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     @Override
     public TransferReport report() {
         return TransferReport.of(
-                self, settling.ring(), seats.stream().map(Seat::shard).toList());
+                self, settling.ring(), seats.stream().map(ShardOnLoop::shard).toList());
     }
 
     @Override
-    public Optional<Endpoint> endpointOf(StoreId store) {
+    public Optional<Endpoint> endpointOf(DiskId store) {
         Optional<Endpoint> told = peerStatus.movedTo(store);
         return told.isPresent()
                 ? told
@@ -349,12 +349,12 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     }
 
     @Override
-    public SessionLives lives(StoreId other) {
-        return new SessionLives(peerStatus.ownLife(), peerStatus.lifeOf(other));
+    public SessionGenerations lives(DiskId other) {
+        return new SessionGenerations(peerStatus.ownLife(), peerStatus.lifeOf(other));
     }
 
     @Override
-    public void heardOfOwn(Life later) {
+    public void heardOfOwn(Generation later) {
         on(seats.get(0), () -> peerStatus.heardOfOwn(later));
     }
 
@@ -390,7 +390,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
     public List<HintedFor> hints() {
         ClusterView now = view;
         Map<Integer, HintBook.Amount> byPartition = new TreeMap<>();
-        for (Seat seat : seats) {
+        for (ShardOnLoop seat : seats) {
             byPartition.putAll(seat.shard().hints());
         }
         return now == null ? List.of() : HintedFor.of(byPartition, now, clock.monotonic());
@@ -405,15 +405,15 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
         return links.clusterIds();
     }
 
-    public StoreId self() {
+    public DiskId self() {
         return self;
     }
 
-    private Seat seatOf(Key key) {
+    private ShardOnLoop seatOf(Key key) {
         return seatOf(key.partition(partitions));
     }
 
-    private Seat seatOf(int partition) {
+    private ShardOnLoop seatOf(int partition) {
         return seats.get(partition % seats.size());
     }
 
@@ -421,7 +421,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
      * Runs a message's task on a shard's loop. A message about data that waits too long there is dropped (PROTOCOL rule
      * 15).
      */
-    private void handOver(Seat seat, Runnable task) {
+    private void handOver(ShardOnLoop seat, Runnable task) {
         if (seat.loop().isCurrent()) {
             seat.loop().run(task);
             return;
@@ -438,7 +438,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, LifeControl {
         seats.forEach(seat -> on(seat, () -> task.accept(seat.shard())));
     }
 
-    static void on(Seat seat, Runnable task) {
+    static void on(ShardOnLoop seat, Runnable task) {
         if (seat.loop().isCurrent()) {
             seat.loop().run(task);
         } else {

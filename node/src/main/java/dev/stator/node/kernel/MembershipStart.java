@@ -1,7 +1,7 @@
 package dev.stator.node.kernel;
 
 import dev.stator.node.membership.MembershipSettings;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.port.BootCounter;
 import dev.stator.node.rollback.DiskHistory;
 import dev.stator.ring.Endpoint;
@@ -14,8 +14,8 @@ import dev.stator.ring.Endpoint;
  * @param disk what is known of the disk's past
  */
 public record MembershipStart(
-        Life life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk, MembershipSettings settings) {
-    public static MembershipStart of(Life life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk) {
+        Generation life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk, MembershipSettings settings) {
+    public static MembershipStart of(Generation life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk) {
         return new MembershipStart(life, endpoint, bootCounter, disk, MembershipSettings.DEFAULTS);
     }
 }

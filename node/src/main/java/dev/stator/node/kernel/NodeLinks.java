@@ -22,13 +22,13 @@ import java.util.function.Consumer;
  * takes anything. Any thread; never blocks.
  */
 public final class NodeLinks implements LinkInbox {
-    private final List<Kernel.Seat> seats;
+    private final List<Kernel.ShardOnLoop> seats;
     private final int partitions;
     private final Clock clock;
     private final BooleanSupplier isInDoubt;
     private volatile List<String> clusterIds = List.of();
 
-    NodeLinks(List<Kernel.Seat> seats, int partitions, Clock clock, BooleanSupplier isInDoubt) {
+    NodeLinks(List<Kernel.ShardOnLoop> seats, int partitions, Clock clock, BooleanSupplier isInDoubt) {
         this.seats = seats;
         this.partitions = partitions;
         this.clock = clock;
@@ -38,7 +38,7 @@ public final class NodeLinks implements LinkInbox {
     /** Sets the linked stores. The first call precedes the kernel's start: a shard without links purges by itself. */
     public void storesChanged(List<LinkedStore> stores, LinkNetwork network) {
         clusterIds = stores.stream().map(LinkedStore::clusterId).toList();
-        for (Kernel.Seat seat : seats) {
+        for (Kernel.ShardOnLoop seat : seats) {
             Kernel.on(seat, () -> seat.shard().links().storesChanged(stores, answeringOn(seat.loop(), network)));
         }
     }
@@ -50,7 +50,7 @@ public final class NodeLinks implements LinkInbox {
     /** The links, up to a second ago. A link is left out until all shards have it. */
     public List<LinkSeen> seen() {
         Map<String, List<LinkSeen>> byStore = new LinkedHashMap<>();
-        for (Kernel.Seat seat : seats) {
+        for (Kernel.ShardOnLoop seat : seats) {
             for (LinkSeen link : seat.shard().links().seen()) {
                 byStore.computeIfAbsent(link.store().clusterId(), any -> new ArrayList<>())
                         .add(link);
@@ -81,7 +81,7 @@ public final class NodeLinks implements LinkInbox {
 
     private void serve(int shard, String clusterId, LinkProfile other, LinkRequest request, Consumer<LinkReply> then) {
         Clock.Ticks arrived = clock.monotonic();
-        Kernel.Seat seat = seats.get(shard);
+        Kernel.ShardOnLoop seat = seats.get(shard);
         Kernel.on(seat, () -> seat.shard().links().serve(clusterId, other, request, arrived, then));
     }
 

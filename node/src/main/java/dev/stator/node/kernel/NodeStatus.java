@@ -4,8 +4,8 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.node.view.MemberSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 public record NodeStatus(
         String name,
-        StoreId storeId,
+        DiskId storeId,
         String clusterId,
         long incarnation,
         boolean isReady,
@@ -34,10 +34,10 @@ public record NodeStatus(
         DiskUse disk,
         long partitionBytes,
         List<LinkSeen> links,
-        Optional<Doubt> inDoubt) {
+        Optional<Quarantine> inDoubt) {
 
     /** @param advice what to do, by the state of the other owners */
-    public record Doubt(String reason, String advice) {}
+    public record Quarantine(String reason, String advice) {}
 
     public DiskState diskState() {
         return view.map(now -> now.disk(storeId)).orElse(DiskState.OK);

@@ -1,11 +1,11 @@
 package dev.stator.node.kernel;
 
+import dev.stator.node.membership.GenerationKeeper;
 import dev.stator.node.membership.GossipContext;
-import dev.stator.node.membership.Lives;
 import dev.stator.node.membership.Membership;
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.RingMessage;
 import dev.stator.node.message.RingVersion;
@@ -13,10 +13,10 @@ import dev.stator.node.port.Ports;
 import dev.stator.node.rollback.RollbackGuard;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.node.view.Standing;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerStatus implements Membership.Listener {
     private static final long PUBLISH_EVERY_MILLIS = 1000;
 
-    private final StoreId self;
+    private final DiskId self;
     private final Ports ports;
     private final RingKeeper ringKeeper;
     private final ClusterEvents events;
@@ -49,19 +49,19 @@ final class PeerStatus implements Membership.Listener {
     private final Membership membership;
     private final RollbackGuard rollbackGuard;
     private volatile boolean isStarted;
-    private final Map<StoreId, Standing> exceptions = new TreeMap<>();
-    private final Map<StoreId, Set<Integer>> slowBy = new HashMap<>(); // the shards that find the node slow
+    private final Map<DiskId, Standing> exceptions = new TreeMap<>();
+    private final Map<DiskId, Set<Integer>> slowBy = new HashMap<>(); // the shards that find the node slow
     private volatile List<MemberSeen> members = List.of();
     private @Nullable RingState ring;
     private boolean isClockOff;
-    private volatile Map<StoreId, Endpoint> moved = Map.of();
+    private volatile Map<DiskId, Endpoint> moved = Map.of();
 
     /**
      * @param changed runs after {@link #exceptions} has changed
      * @param cleared runs when this node may serve (PROTOCOL rule 20)
      */
     PeerStatus(
-            StoreId self,
+            DiskId self,
             MembershipStart start,
             Ports ports,
             RingKeeper ringKeeper,
@@ -106,7 +106,7 @@ final class PeerStatus implements Membership.Listener {
                 .keySet()
                 .removeIf(store -> !store.equals(self) && !next.members().containsKey(store));
         slowBy.keySet().retainAll(next.members().keySet());
-        Map<StoreId, Endpoint> kept = new HashMap<>(moved);
+        Map<DiskId, Endpoint> kept = new HashMap<>(moved);
         kept.keySet().retainAll(next.members().keySet());
         moved = Map.copyOf(kept);
         membership.ringChanged(next);
@@ -114,7 +114,7 @@ final class PeerStatus implements Membership.Listener {
     }
 
     /** Ignores gossip until this node has read its notes about other members. */
-    void receive(StoreId from, Gossip gossip) {
+    void receive(DiskId from, Gossip gossip) {
         if (isStarted) {
             membership.receive(from, gossip);
         }
@@ -124,7 +124,7 @@ final class PeerStatus implements Membership.Listener {
         return rollbackGuard;
     }
 
-    void connected(StoreId store, boolean isConnected) {
+    void connected(DiskId store, boolean isConnected) {
         membership.connected(store, isConnected);
     }
 
@@ -141,7 +141,7 @@ final class PeerStatus implements Membership.Listener {
         }
     }
 
-    void slow(int shard, StoreId store, boolean isSlow) {
+    void slow(int shard, DiskId store, boolean isSlow) {
         Set<Integer> by = slowBy.computeIfAbsent(store, none -> new TreeSet<>());
         if (isSlow ? by.add(shard) : by.remove(shard)) {
             membership.slow(store, !by.isEmpty());
@@ -156,7 +156,7 @@ final class PeerStatus implements Membership.Listener {
         return membership;
     }
 
-    Map<StoreId, Standing> exceptions() {
+    Map<DiskId, Standing> exceptions() {
         return exceptions;
     }
 
@@ -165,23 +165,23 @@ final class PeerStatus implements Membership.Listener {
         return members;
     }
 
-    Lives lives() {
+    GenerationKeeper lives() {
         return membership.lives();
     }
 
-    /** The life that this node says it is in; {@link Life#UNKNOWN} before it has claimed one. Any thread. */
-    Life ownLife() {
-        return isStarted ? lives().claimed() : Life.UNKNOWN;
+    /** The life that this node says it is in; {@link Generation#UNKNOWN} before it has claimed one. Any thread. */
+    Generation ownLife() {
+        return isStarted ? lives().claimed() : Generation.UNKNOWN;
     }
 
-    void heardOfOwn(Life later) {
+    void heardOfOwn(Generation later) {
         if (isStarted) {
             lives().hearOf(later);
         }
     }
 
-    /** The latest known life of a member, up to a second old; {@link Life#UNKNOWN} without one. Any thread. */
-    Life lifeOf(StoreId store) {
+    /** The latest known life of a member, up to a second old; {@link Generation#UNKNOWN} without one. Any thread. */
+    Generation lifeOf(DiskId store) {
         List<MemberSeen> all = members; // ascending
         int least = 0;
         int most = all.size() - 1;
@@ -197,16 +197,16 @@ final class PeerStatus implements Membership.Listener {
                 most = middle - 1;
             }
         }
-        return Life.UNKNOWN;
+        return Generation.UNKNOWN;
     }
 
     /** The address that a node reports, if it differs from the ring's. Any thread. */
-    Optional<Endpoint> movedTo(StoreId store) {
+    Optional<Endpoint> movedTo(DiskId store) {
         return Optional.ofNullable(moved.get(store));
     }
 
     @Override
-    public void standingsChanged(Map<StoreId, Standing> standings) {
+    public void standingsChanged(Map<DiskId, Standing> standings) {
         standings.forEach((store, standing) -> {
             if (standing.equals(Standing.GOOD)) {
                 exceptions.remove(store);
@@ -218,7 +218,7 @@ final class PeerStatus implements Membership.Listener {
     }
 
     @Override
-    public void hasRing(StoreId member, RingVersion ring) {
+    public void hasRing(DiskId member, RingVersion ring) {
         ringKeeper.receive(member, new RingMessage.Announce(ring.epoch(), ring.hash()));
     }
 
@@ -228,11 +228,11 @@ final class PeerStatus implements Membership.Listener {
         events.memberChanged(before, now);
     }
 
-    private void observeAddress(StoreId store, Endpoint told) {
+    private void observeAddress(DiskId store, Endpoint told) {
         Endpoint byRing =
                 ring == null ? null : ring.member(store).map(Member::endpoint).orElse(null);
         if (!told.equals(byRing == null ? moved.get(store) : moved.getOrDefault(store, byRing))) {
-            Map<StoreId, Endpoint> next = new HashMap<>(moved);
+            Map<DiskId, Endpoint> next = new HashMap<>(moved);
             next.put(store, told);
             moved = Map.copyOf(next);
         }
@@ -258,7 +258,7 @@ final class PeerStatus implements Membership.Listener {
     }
 
     @Override
-    public void superseded(Life own, Life later) {
+    public void superseded(Generation own, Generation later) {
         events.superseded(own, later);
     }
 }

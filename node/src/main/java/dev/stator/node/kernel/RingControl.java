@@ -1,8 +1,8 @@
 package dev.stator.node.kernel;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,7 +14,7 @@ public interface RingControl {
     Optional<RingState> ring();
 
     /** A member's address: as it reports itself, or else as in the ring. */
-    Optional<Endpoint> endpointOf(StoreId store);
+    Optional<Endpoint> endpointOf(DiskId store);
 
     /**
      * Adopts {@code ring} if it is of this cluster, has its N and Q, and is newer than the present one. {@code then}

@@ -5,8 +5,8 @@ import dev.stator.node.message.RingMessage;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class RingKeeper {
     /** How many members a node tells of a new ring. The cost for one node must not grow with the cluster. */
     private static final int ANNOUNCE_AT_ONCE_MAX = 16;
 
-    private final StoreId self;
+    private final DiskId self;
     private final StoreSettings settings;
     private final Ports ports;
     private final Consumer<RingState> published;
@@ -40,7 +40,7 @@ public final class RingKeeper {
     private int turn;
 
     /** @param published gets each ring once it is durable, on this loop, and brings it to the shards */
-    public RingKeeper(StoreId self, StoreSettings settings, Ports ports, Consumer<RingState> published) {
+    public RingKeeper(DiskId self, StoreSettings settings, Ports ports, Consumer<RingState> published) {
         this.self = self;
         this.turn = Long.hashCode(self.low()); // each node tells other members first
         this.settings = settings;
@@ -118,7 +118,7 @@ public final class RingKeeper {
     }
 
     /** A refusal names the sender's epoch. If it is newer, this node asks for the ring. */
-    public void pullIfNewer(StoreId from, Reply reply) {
+    public void pullIfNewer(DiskId from, Reply reply) {
         long epoch = reply instanceof Reply.Refused refused
                 ? refused.epoch()
                 : reply instanceof Reply.NotMe notMe ? notMe.epoch() : 0;
@@ -126,13 +126,13 @@ public final class RingKeeper {
     }
 
     /** A message names its sender's epoch. If it is newer, this node asks for the ring. */
-    public void pullIfNewer(StoreId from, long epoch) {
+    public void pullIfNewer(DiskId from, long epoch) {
         if (epoch > epoch()) {
             ports.network().send(from, new RingMessage.Pull(epoch()));
         }
     }
 
-    public void receive(StoreId from, RingMessage message) {
+    public void receive(DiskId from, RingMessage message) {
         if (message instanceof RingMessage.Announce announce) {
             pullIfNewer(from, announce.epoch());
             RingState mine = ring;
@@ -162,13 +162,13 @@ public final class RingKeeper {
     }
 
     private void announceToNext(RingState mine, int count) {
-        List<StoreId> members = List.copyOf(mine.members().keySet());
+        List<DiskId> members = List.copyOf(mine.members().keySet());
         for (int left = Math.min(count, members.size()); left > 0; left--) {
             announce(members.get(Math.floorMod(turn++, members.size())), mine);
         }
     }
 
-    private void announce(StoreId member, RingState mine) {
+    private void announce(DiskId member, RingState mine) {
         if (!member.equals(self)) {
             ports.network()
                     .send(

@@ -16,13 +16,13 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
@@ -32,20 +32,20 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.DotVersioning;
-import dev.stator.node.record.Horizon;
-import dev.stator.node.record.LeafTable;
+import dev.stator.node.record.MerkleLeaves;
 import dev.stator.node.record.Records;
 import dev.stator.node.record.StampVersioning;
+import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
 import dev.stator.node.replica.Replica;
 import dev.stator.node.transfer.Transfers;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 public final class Shard {
     /** Gets, on the shard's loop, each peer that becomes slow or recovers. */
     public interface PaceReport {
-        void changed(StoreId peer, boolean isSlow);
+        void changed(DiskId peer, boolean isSlow);
     }
 
     /** Users' operations under way, and the limit from which on more are refused. */
@@ -99,9 +99,10 @@ public final class Shard {
         this.versioning = keepsLastOnly
                 ? new StampVersioning(ports.randomness().bits())
                 : new DotVersioning(ports.randomness(), ports.telemetry());
-        LeafTable leaves = new LeafTable(ports.storage(), settings.partitions(), config.count());
+        MerkleLeaves leaves = new MerkleLeaves(ports.storage(), settings.partitions(), config.count());
         Records records = new Records(ports.storage(), Table.RECORDS, ports.telemetry(), config.cacheBytes(), leaves);
-        Horizon horizon = new Horizon(ports.clock(), config.lifetimes().tombstoneMillis());
+        TombstoneHorizon horizon =
+                new TombstoneHorizon(ports.clock(), config.lifetimes().tombstoneMillis());
         this.hints = new HintBook(ports, config.index(), config.count(), settings.partitions(), config.hintBytesMax());
         boolean isSloppy = settings.quorum() == StoreSettings.QuorumMode.SLOPPY;
         int overlap = Math.min(settings.readQuorum(), settings.askQuorum());
@@ -186,7 +187,7 @@ public final class Shard {
                         config.maxSiblings()),
                 ports,
                 calls,
-                new LinkedRooms(records, hints, coordinator, antiEntropy));
+                new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
         replica.reportHandoffs(links::handedOff);
     }
@@ -198,7 +199,7 @@ public final class Shard {
         }
 
         @Override
-        public void agree(List<TreeRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
+        public void agree(List<MerkleRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
             links.agree(keys, asked, ended);
         }
     }
@@ -261,7 +262,7 @@ public final class Shard {
      * Measures a peer's speed, without the time that messages travel. A peer known to be out of reach is not slow, but
      * silent.
      */
-    private void ended(StoreId peer, Calls.Ask ask, long nanos, Calls.Ending ending) {
+    private void ended(DiskId peer, Calls.Ask ask, long nanos, Calls.Ending ending) {
         long own = Math.max(0, nanos - ports.network().roundTripMillis(peer) * 1_000_000L);
         if (view != null
                 && view.isReachable(peer)
@@ -389,7 +390,7 @@ public final class Shard {
     }
 
     /** @param arrived when the request reached the node; it may have waited for this loop since */
-    public void receive(StoreId from, Request request, Clock.Ticks arrived) {
+    public void receive(DiskId from, Request request, Clock.Ticks arrived) {
         if (request instanceof Request.ToReplica toReplica) {
             Clock.Ticks deadline = arrived.plusMillis(request.timeoutMillis());
             replica.serve(toReplica, reply -> {
@@ -410,11 +411,11 @@ public final class Shard {
         }
     }
 
-    public void receive(StoreId from, PartitionRequest question) {
+    public void receive(DiskId from, PartitionRequest question) {
         Consumer<Reply> answer = reply -> ports.network().send(from, reply);
         if (question instanceof PageRequest page) {
             transfers.serve(page, answer);
-        } else if (question instanceof TreeRequest tree) {
+        } else if (question instanceof MerkleRequest tree) {
             antiEntropy.serve(tree, answer);
         } else if (question instanceof KeysRequest keys) {
             serveKeys(keys, answer);
@@ -424,7 +425,7 @@ public final class Shard {
     }
 
     /** Takes a reply to this shard's request. If its values were damaged on the way, it counts as a refusal. */
-    public void receive(StoreId from, Reply reply) {
+    public void receive(DiskId from, Reply reply) {
         try {
             Reply sound = isIntact(reply) ? reply : new Reply.Refused(reply.id(), Reply.Reason.DAMAGED, 0);
             calls.reply(from, sound);

@@ -1,7 +1,7 @@
 package dev.stator.node.kernel;
 
 import dev.stator.node.message.RequestId;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * The configuration of one shard.
@@ -16,7 +16,7 @@ import dev.stator.ring.StoreId;
  * @param hintBytesMax how many bytes of hints this shard may keep
  */
 public record ShardConfig(
-        StoreId self,
+        DiskId self,
         int index,
         int count,
         StoreSettings settings,

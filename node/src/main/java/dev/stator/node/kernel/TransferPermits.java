@@ -15,7 +15,7 @@ final class TransferPermits {
     }
 
     /** The permits as a shard uses them on its own loop. */
-    Transfers.Permits of(Kernel.Seat first, Kernel.Seat seat) {
+    Transfers.Permits of(Kernel.ShardOnLoop first, Kernel.ShardOnLoop seat) {
         return new Transfers.Permits() {
             @Override
             public void ask(Runnable granted) {

@@ -3,9 +3,9 @@ package dev.stator.node.kernel;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.TransferProgress;
 import dev.stator.node.transfer.Transfers;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ public record TransferReport(
         transfers = List.copyOf(transfers);
     }
 
-    static TransferReport of(StoreId self, @Nullable RingState settled, List<Shard> shards) {
+    static TransferReport of(DiskId self, @Nullable RingState settled, List<Shard> shards) {
         boolean isSealed = settled != null;
         Map<Integer, Integer> filled = new HashMap<>();
         List<TransferProgress> copying = new ArrayList<>();
@@ -75,7 +75,7 @@ public record TransferReport(
         return copied + begun == 0 ? 0 : Math.round(bytes / (copied + begun) * Math.max(0, unfilled - begun));
     }
 
-    private static List<Integer> unfilled(StoreId self, RingState ring, Map<Integer, Integer> filled) {
+    private static List<Integer> unfilled(DiskId self, RingState ring, Map<Integer, Integer> filled) {
         List<Integer> unfilled = new ArrayList<>();
         for (int partition = 0; partition < ring.partitions(); partition++) {
             Placement placement = ring.placement(partition);

@@ -1,6 +1,6 @@
 package dev.stator.node.link;
 
-import dev.stator.node.compare.Comparison;
+import dev.stator.node.compare.MerkleComparison;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A partition is due when the link comes up, or when it may have a write that no node has queued. Routine passes
  *       follow, each after twice the pause: they find what the other store has lost.
- *   <li>Each part ({@link Arcs}) gets a {@link Comparison}. Each owner takes them in an order of its own, so one of
- *       them sends a difference and the others find none.
+ *   <li>Each part ({@link Arcs}) gets a {@link MerkleComparison}. Each owner takes them in an order of its own, so one
+ *       of them sends a difference and the others find none.
  *   <li>The second look follows after {@value #SUSPICION_MILLIS} ms, since a write may be on its way.
  *   <li>{@link ArcScans} sends the keys of the arcs that differ. The other store's comparison brings the rest.
  * </ol>
@@ -37,15 +37,15 @@ final class Comparisons {
     /** The time since which a routine pass is due: it adds nothing to the lag until it fails or finds keys. */
     private static final long ROUTINE = Long.MAX_VALUE;
 
-    private record Look(LinkedSides sides, Comparison comparison, long notBefore) {}
+    private record RunningComparison(LinkedReplicas sides, MerkleComparison comparison, long notBefore) {}
 
     private final LinkContext context;
     private final Destination destination;
     private final ArcScans scans;
     private final Map<Integer, Long> wanted = new TreeMap<>(); // partitions that the next tick makes due, since when
     private final Map<Integer, Long> due = new LinkedHashMap<>(); // parts, since when
-    private final Deque<Look> suspicions = new ArrayDeque<>();
-    private final List<Look> running = new ArrayList<>();
+    private final Deque<RunningComparison> suspicions = new ArrayDeque<>();
+    private final List<RunningComparison> running = new ArrayList<>();
     private long pauseMillis = PAUSE_MILLIS_MIN;
     private long passedAt;
 
@@ -84,7 +84,7 @@ final class Comparisons {
                 .reduce(Long.MAX_VALUE, Math::min);
     }
 
-    private Stream<Look> looks() {
+    private Stream<RunningComparison> looks() {
         return Stream.concat(suspicions.stream(), running.stream());
     }
 
@@ -132,9 +132,9 @@ final class Comparisons {
                 run(suspicions.remove());
             } else if (!due.isEmpty()) {
                 Map.Entry<Integer, Long> next = due.entrySet().iterator().next();
-                LinkedSides sides = new LinkedSides(context, destination, scans, next.getKey(), next.getValue());
+                LinkedReplicas sides = new LinkedReplicas(context, destination, scans, next.getKey(), next.getValue());
                 due.remove(sides.part());
-                run(new Look(sides, new Comparison(context.ports, sides), 0));
+                run(new RunningComparison(sides, new MerkleComparison(context.ports, sides), 0));
             } else {
                 return;
             }
@@ -142,19 +142,20 @@ final class Comparisons {
     }
 
     /** After a failure the next tick goes on. */
-    private void run(Look look) {
+    private void run(RunningComparison look) {
         running.add(look);
         look.comparison().look(outcome -> {
-            if (outcome == Comparison.Outcome.FAILED) {
+            if (outcome == MerkleComparison.Outcome.FAILED) {
                 running.remove(look);
                 want(look.sides().ownPartition(), Math.min(look.sides().since(), context.now()));
                 return;
             }
             context.pace.next(RECORDS_PER_LOOK, 0, () -> {
                 running.remove(look);
-                if (outcome == Comparison.Outcome.SUSPECT) {
-                    suspicions.add(new Look(look.sides(), look.comparison(), context.now() + SUSPICION_MILLIS));
-                } else if (outcome == Comparison.Outcome.UNFINISHED) {
+                if (outcome == MerkleComparison.Outcome.SUSPECT) {
+                    suspicions.add(
+                            new RunningComparison(look.sides(), look.comparison(), context.now() + SUSPICION_MILLIS));
+                } else if (outcome == MerkleComparison.Outcome.UNFINISHED) {
                     suspicions.addFirst(look);
                 }
                 resume();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class KeySender {
     /** Learns of each key that will not be sent. */
-    interface Forgetting {
+    interface DropListener {
         void forgotten(int partition, long since);
     }
 
@@ -53,7 +53,7 @@ final class KeySender {
 
     private final LinkContext context;
     private final Destination destination;
-    private final Forgetting forgetting;
+    private final DropListener forgetting;
     private final KeyQueue queue;
     private final KeyQueue retries;
     private final KeyQueue large;
@@ -63,7 +63,7 @@ final class KeySender {
     private long sentBytes;
     private boolean isGathering;
 
-    KeySender(LinkContext context, Destination destination, Forgetting forgetting) {
+    KeySender(LinkContext context, Destination destination, DropListener forgetting) {
         this.context = context;
         this.destination = destination;
         this.forgetting = forgetting;

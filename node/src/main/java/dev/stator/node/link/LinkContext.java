@@ -2,17 +2,17 @@ package dev.stator.node.link;
 
 import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,8 +114,8 @@ final class LinkContext {
     }
 
     /** Asks an owner, which may be this node. {@code then} gets the answer later, or nothing after a timeout. */
-    void askOwner(StoreId owner, Function<RequestId, TreeRequest> question, Consumer<Optional<Reply>> then) {
-        TreeRequest request = question.apply(calls.open(owner, OWNERS_MILLIS, then));
+    void askOwner(DiskId owner, Function<RequestId, MerkleRequest> question, Consumer<Optional<Reply>> then) {
+        MerkleRequest request = question.apply(calls.open(owner, OWNERS_MILLIS, then));
         if (owner.equals(view().self())) {
             ports.timers().after(0, () -> shard.serve(request, reply -> calls.reply(owner, reply)));
         } else {

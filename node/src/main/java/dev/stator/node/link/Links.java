@@ -3,8 +3,8 @@ package dev.stator.node.link;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.LinkNetwork;
@@ -15,8 +15,8 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.node.view.LinkedStore;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -125,7 +125,7 @@ public final class Links {
         unsendable.countHints(partition);
     }
 
-    private static List<StoreId> ownersInReach(ClusterView view, int partition) {
+    private static List<DiskId> ownersInReach(ClusterView view, int partition) {
         return view.ring().placement(partition).readers().stream()
                 .filter(view::isReachable)
                 .toList();
@@ -160,7 +160,7 @@ public final class Links {
     }
 
     /** This node has kept another node's write or hint. Only a reachable owner is relied on to send it. */
-    public void kept(StoreId from, Request request) {
+    public void kept(DiskId from, Request request) {
         if (linkSet == 0) {
             return;
         }
@@ -182,7 +182,7 @@ public final class Links {
     }
 
     /** Runs a {@link PurgeRound} for old tombstones of one partition. */
-    public void agree(List<TreeRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
+    public void agree(List<MerkleRequest.KeySum> keys, Runnable asked, IntConsumer ended) {
         List<Destination> stores = new ArrayList<>(context.links.values());
         stores.add(own);
         new PurgeRound(context.ports.timers(), stores, linkSet, ended).start(keys, asked);

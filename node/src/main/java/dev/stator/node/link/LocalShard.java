@@ -1,8 +1,8 @@
 package dev.stator.node.link;
 
 import dev.stator.node.message.LinkReply;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.record.RecordReader;
 import dev.stator.ring.Key;
 import java.util.function.Consumer;
@@ -13,7 +13,7 @@ public interface LocalShard {
     void read(Key key, RecordReader reader);
 
     /** Answers as an owner of the partition. */
-    void serve(TreeRequest question, Consumer<Reply> answer);
+    void serve(MerkleRequest question, Consumer<Reply> answer);
 
     /** Brings a state to the owners of its key. */
     void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then);

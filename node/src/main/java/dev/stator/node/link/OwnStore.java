@@ -15,13 +15,13 @@ final class OwnStore implements Destination {
 
     private final LinkContext context;
     private final ChunkBuffers chunks;
-    private final Arrivals arrivals;
+    private final LinkedWriteQueue arrivals;
     private final KeySender sender;
 
     OwnStore(LinkContext context) {
         this.context = context;
         this.chunks = new ChunkBuffers(CHUNKS_BYTES_MAX / context.settings.shards());
-        this.arrivals = new Arrivals(context);
+        this.arrivals = new LinkedWriteQueue(context);
         this.sender = new KeySender(context, this, (partition, since) -> {}); // the next round sends the key again
     }
 

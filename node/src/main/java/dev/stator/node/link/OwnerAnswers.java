@@ -3,14 +3,14 @@ package dev.stator.node.link;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,10 +25,10 @@ final class OwnerAnswers {
     /** Answers with the sums that W owners hold on their disks. */
     static void sums(LinkContext context, LinkRequest.OfPartition question, Consumer<LinkReply> then) {
         ClusterView view = context.view();
-        List<StoreId> readers = view.ring().placement(question.partition()).readers();
+        List<DiskId> readers = view.ring().placement(question.partition()).readers();
         QuorumSums quorum = new QuorumSums(context.settings.writeQuorum(), readers.size());
         Consumer<LinkReply> answered = reply -> quorum.add(reply).ifPresent(then);
-        for (StoreId owner : readers) {
+        for (DiskId owner : readers) {
             if (view.isReachable(owner)) {
                 sums(context, owner, question, answered);
             } else {
@@ -40,14 +40,14 @@ final class OwnerAnswers {
     }
 
     /** Asks one owner for the sums of leaves or parts. One of an older release knows no parts. */
-    static void sums(LinkContext context, StoreId owner, LinkRequest.OfPartition question, Consumer<LinkReply> then) {
+    static void sums(LinkContext context, DiskId owner, LinkRequest.OfPartition question, Consumer<LinkReply> then) {
         int partition = question.partition();
         Fence fence = context.view().fence(context.view().ring().placement(partition));
         context.askOwner(
                 owner,
                 id -> question instanceof LinkRequest.Parts parts
-                        ? new TreeRequest.CompareParts(id, fence, partition, parts.arc(), true)
-                        : new TreeRequest.CompareLeaves(id, fence, partition, LeafSum.UNKNOWN),
+                        ? new MerkleRequest.CompareParts(id, fence, partition, parts.arc(), true)
+                        : new MerkleRequest.CompareLeaves(id, fence, partition, LeafSum.UNKNOWN),
                 reply -> {
                     if (reply.orElse(null) instanceof Reply.Leaves leaves) {
                         then.accept(new LinkReply.Sums(leaves.sums()));
@@ -67,10 +67,10 @@ final class OwnerAnswers {
         Placement placement = context.view().ring().placement(partition);
         Fence fence = context.view().fence(placement);
         List<Optional<Reply>> replies = new ArrayList<>();
-        for (StoreId owner : placement.owners()) {
+        for (DiskId owner : placement.owners()) {
             context.askOwner(
                     owner,
-                    id -> new TreeRequest.CompareTombstones(
+                    id -> new MerkleRequest.CompareTombstones(
                             id, fence, partition, question.linkSet(), question.step(), question.keys()),
                     reply -> {
                         replies.add(reply);

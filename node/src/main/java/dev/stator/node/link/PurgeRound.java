@@ -2,9 +2,9 @@ package dev.stator.node.link;
 
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.MerkleRequest.KeySum;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PurgeStep;
-import dev.stator.node.message.TreeRequest.KeySum;
 import dev.stator.node.port.Timers;
 import dev.stator.ring.Key;
 import java.util.ArrayList;

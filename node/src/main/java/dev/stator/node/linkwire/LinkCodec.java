@@ -4,13 +4,13 @@ import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
-import dev.stator.node.message.TreeRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
+import dev.stator.node.wire.MerkleCodec;
 import dev.stator.node.wire.MessageCodec;
 import dev.stator.node.wire.PageCodec;
-import dev.stator.node.wire.TreeCodec;
 import dev.stator.node.wire.WireSettings;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -39,7 +39,7 @@ final class LinkCodec {
     private static final int REASON_BYTES_MAX = 1024;
     private static final int LINKS_MAX = 1024;
     private static final int STATE_BYTES_MAX = WireSettings.DEFAULTS.frameBytesMax();
-    private static final int KEYS_MAX = TreeRequest.CompareTombstones.KEYS_MAX;
+    private static final int KEYS_MAX = MerkleRequest.CompareTombstones.KEYS_MAX;
 
     /** An outcome's code is its index: append only. */
     private static final List<LinkReply.Outcome> CODES =
@@ -59,10 +59,10 @@ final class LinkCodec {
         } else if (request instanceof LinkRequest.Leaves leaves) {
             frame.apply(LEAVES).varint(leaves.partition());
         } else if (request instanceof LinkRequest.Parts parts) {
-            TreeCodec.writeArc(parts.arc(), frame.apply(PARTS).varint(parts.partition()));
+            MerkleCodec.writeArc(parts.arc(), frame.apply(PARTS).varint(parts.partition()));
         } else if (request instanceof LinkRequest.Tombstones question) {
             ByteSink sink = frame.apply(TOMBSTONES).varint(question.partition()).int64(question.linkSet());
-            TreeCodec.writeKeySums(question.keys(), sink.int8(TreeCodec.STEPS.indexOf(question.step())));
+            MerkleCodec.writeKeySums(question.keys(), sink.int8(MerkleCodec.STEPS.indexOf(question.step())));
         } else {
             throw new IllegalStateException("no such request: " + request);
         }
@@ -77,9 +77,9 @@ final class LinkCodec {
             ByteSink sink = frame.apply(OUTCOMES).varint(all.outcomes().size());
             all.outcomes().forEach(outcome -> sink.int8(CODES.indexOf(outcome)));
         } else if (reply instanceof LinkReply.Sums sums) {
-            TreeCodec.writeLeaves(sums.leaves(), frame.apply(SUMS));
+            MerkleCodec.writeLeaves(sums.leaves(), frame.apply(SUMS));
         } else if (reply instanceof LinkReply.Objections objections) {
-            TreeCodec.writeKeys(objections.keys(), frame.apply(OBJECTIONS));
+            MerkleCodec.writeKeys(objections.keys(), frame.apply(OBJECTIONS));
         } else if (reply instanceof LinkReply.Refused refused) {
             frame.apply(REFUSED).text(refused.reason());
         } else if (reply instanceof LinkReply.Failed failed) {
@@ -100,14 +100,14 @@ final class LinkCodec {
                         source.count(STATE_BYTES_MAX),
                         source.count(STATE_BYTES_MAX),
                         source.sized(STATE_BYTES_MAX));
-            case LEAVES -> new LinkRequest.Leaves(TreeCodec.readPartition(source));
-            case PARTS -> new LinkRequest.Parts(TreeCodec.readPartition(source), TreeCodec.readArc(source));
+            case LEAVES -> new LinkRequest.Leaves(MerkleCodec.readPartition(source));
+            case PARTS -> new LinkRequest.Parts(MerkleCodec.readPartition(source), MerkleCodec.readArc(source));
             case TOMBSTONES ->
                 new LinkRequest.Tombstones(
-                        TreeCodec.readPartition(source),
+                        MerkleCodec.readPartition(source),
                         source.int64(),
-                        source.oneOf(TreeCodec.STEPS),
-                        TreeCodec.readKeySums(KEYS_MAX, source));
+                        source.oneOf(MerkleCodec.STEPS),
+                        MerkleCodec.readKeySums(KEYS_MAX, source));
             default -> throw new MalformedBytesException("no request of a link has type " + type);
         };
     }
@@ -118,8 +118,8 @@ final class LinkCodec {
             case RECEIVED -> new LinkReply.Received(source.count(STATE_BYTES_MAX));
             case OUTCOMES ->
                 new LinkReply.Outcomes(source.list(LinkRequest.States.KEYS_MAX, item -> item.oneOf(CODES)));
-            case SUMS -> new LinkReply.Sums(TreeCodec.readLeaves(source));
-            case OBJECTIONS -> new LinkReply.Objections(TreeCodec.readObjected(source));
+            case SUMS -> new LinkReply.Sums(MerkleCodec.readLeaves(source));
+            case OBJECTIONS -> new LinkReply.Objections(MerkleCodec.readObjected(source));
             case REFUSED -> new LinkReply.Refused(source.text(REASON_BYTES_MAX));
             case FAILED -> new LinkReply.Failed(source.text(REASON_BYTES_MAX));
             default -> throw new MalformedBytesException("no reply of a link has type " + type);
@@ -160,7 +160,7 @@ final class LinkCodec {
 
     static LinkProfile readProfile(ByteSource source) {
         return new LinkProfile(
-                TreeCodec.readPartition(source),
+                MerkleCodec.readPartition(source),
                 source.flag(),
                 source.varint(),
                 source.flag(),

@@ -4,8 +4,8 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class StretchDecision {
     private final int required;
     private final int end;
-    private final Map<StoreId, Reply.Keys> answers = new LinkedHashMap<>();
+    private final Map<DiskId, Reply.Keys> answers = new LinkedHashMap<>();
     private final List<Reply.Keys> hints = new ArrayList<>(0);
 
     /**
@@ -33,7 +33,7 @@ final class StretchDecision {
         this.end = end;
     }
 
-    void add(StoreId owner, Reply.Keys answer) {
+    void add(DiskId owner, Reply.Keys answer) {
         answers.put(owner, answer);
     }
 
@@ -42,7 +42,7 @@ final class StretchDecision {
         hints.add(answer);
     }
 
-    Set<StoreId> owners() {
+    Set<DiskId> owners() {
         return answers.keySet();
     }
 

@@ -12,10 +12,10 @@ import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +56,8 @@ final class StretchOperation {
     private final Stretch.Question question;
     private final Consumer<Stretch> then;
     private StretchDecision decision;
-    private List<StoreId> notAsked = List.of();
-    private final Set<StoreId> ended = new HashSet<>(); // the owners that have answered or failed
+    private List<DiskId> notAsked = List.of();
+    private final Set<DiskId> ended = new HashSet<>(); // the owners that have answered or failed
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
     private boolean wantsAllValues;
     private boolean isAnyOlder;
@@ -77,7 +77,7 @@ final class StretchOperation {
     }
 
     private static int endOfStretch(RingState ring, int first, int endMax) {
-        Set<StoreId> owners = Set.copyOf(ring.placement(first).readers());
+        Set<DiskId> owners = Set.copyOf(ring.placement(first).readers());
         int limit = Math.min(endMax, first + PARTITIONS_MAX);
         int end = first + 1;
         while (end < limit
@@ -130,7 +130,7 @@ final class StretchOperation {
         }
     }
 
-    private void ask(StoreId owner, boolean withValues) {
+    private void ask(DiskId owner, boolean withValues) {
         int mine = round;
         unanswered++;
         RequestId id = context.calls().open(owner, KeysRequest.WAIT_MILLIS, reply -> {
@@ -160,7 +160,7 @@ final class StretchOperation {
                 withValues);
     }
 
-    private void replied(StoreId owner, Optional<Reply> reply) {
+    private void replied(DiskId owner, Optional<Reply> reply) {
         if (reply.orElse(null) instanceof Reply.Keys keys) {
             decision.add(owner, keys);
         } else {
@@ -197,8 +197,8 @@ final class StretchOperation {
     }
 
     private String doubt() {
-        Stream<StoreId> full = placement.readers().stream().filter(Predicate.not(hints.witnesses()::contains));
-        Stream<StoreId> silent = Stream.concat(
+        Stream<DiskId> full = placement.readers().stream().filter(Predicate.not(hints.witnesses()::contains));
+        Stream<DiskId> silent = Stream.concat(
                 hints.silent().stream(),
                 placement.readers().stream().filter(Predicate.not(decision.owners()::contains)));
         return "keys may be missing: nodes that had no disk space may lack writes (" + names(full)
@@ -206,7 +206,7 @@ final class StretchOperation {
                 + "); start or upgrade the nodes that did not answer, free disk space, and list again";
     }
 
-    private String names(Stream<StoreId> stores) {
+    private String names(Stream<DiskId> stores) {
         List<String> names = stores.distinct()
                 .map(store -> view.ring().member(store).map(Member::name).orElse(store.toString()))
                 .toList();

@@ -1,7 +1,7 @@
 package dev.stator.node.membership;
 
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -26,14 +26,14 @@ final class ClockOffsets {
     private record Heard(long aheadMillis, Clock.Ticks at) {}
 
     private final Clock clock;
-    private final Map<StoreId, Heard> heard = new LinkedHashMap<>();
+    private final Map<DiskId, Heard> heard = new LinkedHashMap<>();
 
     ClockOffsets(Clock clock) {
         this.clock = clock;
     }
 
     /** @param theirMillis the member's clock at some moment between {@code asked} and now */
-    void heard(StoreId member, Clock.Ticks asked, long theirMillis) {
+    void heard(DiskId member, Clock.Ticks asked, long theirMillis) {
         Clock.Ticks now = clock.monotonic();
         long roundTrip = now.nanosSince(asked);
         if (roundTrip > ROUND_TRIP_MAX_NANOS) {
@@ -44,7 +44,7 @@ final class ClockOffsets {
                 member,
                 new Heard(theirMillis + roundTrip / 2_000_000 - clock.wall().millis(), now));
         if (heard.size() > PEERS_MAX) {
-            Iterator<StoreId> eldest = heard.keySet().iterator();
+            Iterator<DiskId> eldest = heard.keySet().iterator();
             eldest.next();
             eldest.remove();
         }

@@ -1,6 +1,6 @@
 package dev.stator.node.membership;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.BitSet;
 import java.util.Set;
 
@@ -17,7 +17,7 @@ final class Contacts {
     /** No contacts, for an empty roster. */
     Contacts() {}
 
-    Contacts(Roster roster, StoreId self, Set<StoreId> neighbours) {
+    Contacts(Roster roster, DiskId self, Set<DiskId> neighbours) {
         int size = roster.size();
         int own = roster.indexOf(self);
         if (own < 0 || size <= 2 * DISTANCES + 1) {

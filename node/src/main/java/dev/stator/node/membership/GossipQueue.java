@@ -1,7 +1,7 @@
 package dev.stator.node.membership;
 
 import dev.stator.node.message.MemberRecord;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class GossipQueue {
     }
 
     private final int newsMax;
-    private final Map<StoreId, Item> byMember = new HashMap<>();
+    private final Map<DiskId, Item> byMember = new HashMap<>();
     private final TreeSet<Item> order = new TreeSet<>();
     private long number;
 
@@ -50,7 +50,7 @@ final class GossipQueue {
         }
     }
 
-    void remove(StoreId member) {
+    void remove(DiskId member) {
         Item item = byMember.remove(member);
         if (item != null) {
             order.remove(item);

@@ -4,7 +4,7 @@ import dev.stator.node.message.Gossip;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.TableDigest;
 import dev.stator.node.port.Network;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -21,7 +21,7 @@ final class GossipSender {
     private final GossipQueue gossipQueue;
     private final Network network;
     private final Supplier<MemberRecord> own;
-    private final BiConsumer<Long, StoreId> asked;
+    private final BiConsumer<Long, DiskId> asked;
     private long lastId;
 
     GossipSender(
@@ -30,7 +30,7 @@ final class GossipSender {
             GossipQueue gossipQueue,
             Network network,
             Supplier<MemberRecord> own,
-            BiConsumer<Long, StoreId> asked) {
+            BiConsumer<Long, DiskId> asked) {
         this.context = context;
         this.table = table;
         this.gossipQueue = gossipQueue;
@@ -45,7 +45,7 @@ final class GossipSender {
      * Asks whether a member is alive. The message includes what is believed of the member, so that it can contradict.
      * Returns the question's id.
      */
-    long ping(StoreId to) {
+    long ping(DiskId to) {
         long id = ++lastId;
         asked.accept(id, to);
         Optional<MemberRecord> believed = table.record(to).filter(record -> !record.isAlive());
@@ -54,45 +54,45 @@ final class GossipSender {
         return id;
     }
 
-    void checkConnection(StoreId to) {
+    void checkConnection(DiskId to) {
         network.check(to);
     }
 
-    void ask(StoreId helper, long id, StoreId target) {
+    void ask(DiskId helper, long id, DiskId target) {
         network.send(helper, new Gossip.PingRequest(id, target, own.get(), newsWith(Optional.empty())));
     }
 
     /** @param asker its own record */
-    void ack(StoreId to, long id, MemberRecord asker) {
+    void ack(DiskId to, long id, MemberRecord asker) {
         Optional<MemberRecord> believed = table.recordFor(asker)
                 .filter(record -> record.overrides(asker) || asker.groups().lacks(record.groups()));
         sendAck(to, id, believed);
     }
 
-    void relayAck(StoreId to, long id) {
+    void relayAck(DiskId to, long id) {
         sendAck(to, id, Optional.empty());
     }
 
-    private void sendAck(StoreId to, long id, Optional<MemberRecord> believed) {
+    private void sendAck(DiskId to, long id, Optional<MemberRecord> believed) {
         long wallMillis = context.clock().wall().millis();
         network.send(to, new Gossip.Ack(id, own.get(), newsWith(believed), wallMillis));
     }
 
-    void nack(StoreId to, long id) {
+    void nack(DiskId to, long id) {
         network.send(to, new Gossip.Nack(id, own.get(), newsWith(Optional.empty())));
     }
 
-    long digest(StoreId to, TableDigest digest) {
+    long digest(DiskId to, TableDigest digest) {
         long id = ++lastId;
         network.send(to, new Gossip.Digest(id, own.get(), digest));
         return id;
     }
 
-    void differences(StoreId to, long id, List<Integer> buckets, boolean isWhole, List<MemberRecord> records) {
+    void differences(DiskId to, long id, List<Integer> buckets, boolean isWhole, List<MemberRecord> records) {
         network.send(to, new Gossip.Differences(id, own.get(), buckets, isWhole, records));
     }
 
-    void sendNews(StoreId to, List<MemberRecord> records) {
+    void sendNews(DiskId to, List<MemberRecord> records) {
         network.send(to, new Gossip.News(++lastId, own.get(), records));
     }
 

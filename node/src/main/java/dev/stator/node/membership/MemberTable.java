@@ -1,12 +1,12 @@
 package dev.stator.node.membership;
 
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Groups;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Profile;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.message.TableDigest;
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,9 +32,9 @@ final class MemberTable {
     private int[] sums = new int[TableDigest.BUCKETS];
 
     private SweepTally sweeps = new SweepTally(); // of all members, for the same reason
-    private Map<StoreId, Groups> remembered = Map.of();
-    private final NavigableSet<StoreId> dead = new TreeSet<>();
-    private final Map<StoreId, Clock.WallTime> changed = new HashMap<>();
+    private Map<DiskId, SyncedGroups> remembered = Map.of();
+    private final NavigableSet<DiskId> dead = new TreeSet<>();
+    private final Map<DiskId, Clock.WallTime> changed = new HashMap<>();
 
     Roster roster() {
         return roster;
@@ -50,8 +50,8 @@ final class MemberTable {
 
     /** Takes a new roster. Records of members on both rosters are kept. */
     void ringChanged(Roster next) {
-        Map<StoreId, Groups> ofLeft = new HashMap<>(remembered);
-        for (StoreId store : next.left()) {
+        Map<DiskId, SyncedGroups> ofLeft = new HashMap<>(remembered);
+        for (DiskId store : next.left()) {
             record(store).ifPresent(record -> ofLeft.put(store, record.groups()));
         }
         remembered = ofLeft;
@@ -69,14 +69,14 @@ final class MemberTable {
 
     /** What to tell a node that says this of itself, whether it is a member or has left. */
     Optional<MemberRecord> recordFor(MemberRecord asker) {
-        StoreId store = asker.store();
+        DiskId store = asker.store();
         return roster.left().contains(store) && remembered.containsKey(store)
                 ? Optional.of(MemberRecord.unheard(store, asker.profile()).with(remembered.get(store)))
                 : record(store);
     }
 
     /** Empty for a node that is no member. */
-    Optional<MemberRecord> record(StoreId store) {
+    Optional<MemberRecord> record(DiskId store) {
         int index = roster.indexOf(store);
         return index < 0 ? Optional.empty() : Optional.of(record(index));
     }
@@ -86,30 +86,30 @@ final class MemberTable {
         return known != null
                 ? known
                 : MemberRecord.unheard(roster.store(index), new Profile(roster.endpoint(index), DiskState.OK))
-                        .with(remembered.getOrDefault(roster.store(index), Groups.NONE));
+                        .with(remembered.getOrDefault(roster.store(index), SyncedGroups.NONE));
     }
 
     /** Takes what an earlier process knew of the members (PROTOCOL rule 20). */
-    void remember(Map<StoreId, Groups> groups) {
+    void remember(Map<DiskId, SyncedGroups> groups) {
         remembered = Map.copyOf(groups);
         for (int index = 0; index < heard.length; index++) {
             MemberRecord known = heard[index];
-            Groups before = remembered.get(roster.store(index));
+            SyncedGroups before = remembered.get(roster.store(index));
             if (known != null && before != null) {
                 heard[index] = known.with(known.groups().merge(before));
             }
         }
     }
 
-    Map<StoreId, Groups> groups() {
-        Map<StoreId, Groups> all = new TreeMap<>();
+    Map<DiskId, SyncedGroups> groups() {
+        Map<DiskId, SyncedGroups> all = new TreeMap<>();
         for (int index = 0; index < heard.length; index++) {
             MemberRecord record = record(index);
-            if (!record.groups().equals(Groups.NONE)) {
+            if (!record.groups().equals(SyncedGroups.NONE)) {
                 all.put(record.store(), record.groups());
             }
         }
-        for (StoreId store : roster.left()) {
+        for (DiskId store : roster.left()) {
             if (remembered.containsKey(store)) {
                 all.put(store, remembered.get(store));
             }
@@ -139,12 +139,12 @@ final class MemberTable {
     }
 
     /** When the member's state or life last changed, as seen here; empty if they never did. */
-    OptionalLong changedAt(StoreId store) {
+    OptionalLong changedAt(DiskId store) {
         Clock.WallTime at = changed.get(store);
         return at == null ? OptionalLong.empty() : OptionalLong.of(at.millis());
     }
 
-    NavigableSet<StoreId> dead() {
+    NavigableSet<DiskId> dead() {
         return dead;
     }
 

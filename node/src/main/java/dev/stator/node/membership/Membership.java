@@ -1,21 +1,21 @@
 package dev.stator.node.membership;
 
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.RingVersion;
 import dev.stator.node.message.Sweep;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.port.BootCounter;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Network;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.node.view.Standing;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
  *   <li>News travels with probes and their answers, up to a number of bytes per message ({@link GossipQueue}). Every
  *       half minute a node compares its table with one member's, which finds news that got lost ({@link PushPull}).
  *   <li>A starting node accepts that it lived later than its disk says. A running node ends when it hears of a later
- *       life of its own ({@link OwnLife}).
+ *       life of its own ({@link OwnRecordDecision}).
  *   <li>A node whose own loop was late accuses no member for that time, and gives suspects as much more.
  *   <li>When a connection is lost or works again, the next probe goes there. That alone makes no member suspect.
  * </ol>
@@ -44,17 +44,17 @@ import java.util.function.LongSupplier;
 public final class Membership {
     /** Called on the loop, after the event that changed something, and never inside a call to this class's senders. */
     public interface Listener {
-        void standingsChanged(Map<StoreId, Standing> changed);
+        void standingsChanged(Map<DiskId, Standing> changed);
 
         /** That member has a newer ring, or another one of the same epoch. */
-        void hasRing(StoreId member, RingVersion ring);
+        void hasRing(DiskId member, RingVersion ring);
 
         void changed(MemberRecord before, MemberRecord now);
 
         /** This node's clock is too far from the others', or is right again (PROTOCOL rule 17). */
         void clock(boolean isOff, long medianAheadMillis);
 
-        void superseded(Life own, Life later);
+        void superseded(Generation own, Generation later);
 
         /** No peer that answered remembers more groups than there are (PROTOCOL rule 20): this node may serve. */
         default void cleared() {}
@@ -66,7 +66,7 @@ public final class Membership {
     private static final int WATCH_MILLIS = 500;
 
     private final GossipContext context;
-    private final StoreId self;
+    private final DiskId self;
     private final Listener listener;
 
     private final MemberTable table = new MemberTable();
@@ -77,8 +77,8 @@ public final class Membership {
     private final GossipSender gossipSender;
     private final Probes probes;
     private final PushPull pushPull;
-    private final Lives lives;
-    private final Standings standings;
+    private final GenerationKeeper lives;
+    private final MemberStandings standings;
 
     private volatile MemberRecord own; // sessions on other threads read it
     private boolean isSuperseded;
@@ -88,7 +88,7 @@ public final class Membership {
     /** @param life the life that begins now, durable on disk */
     public Membership(
             GossipContext context,
-            Life life,
+            Generation life,
             Endpoint endpoint,
             Network network,
             BootCounter bootCounter,
@@ -97,12 +97,13 @@ public final class Membership {
         this.self = context.self();
         this.listener = listener;
         this.own = MemberRecord.born(self, life, new Profile(endpoint, DiskState.OK), RingVersion.NONE);
-        this.standings = new Standings(table, listener::standingsChanged);
+        this.standings = new MemberStandings(table, listener::standingsChanged);
         this.gossipQueue = new GossipQueue(context.settings().newsMax());
         this.suspicions = new Suspicions(context.settings());
         this.offsets = new ClockOffsets(context.clock());
         this.gossipSender = new GossipSender(context, table, gossipQueue, network, this::announcement, this::asked);
-        this.lives = new Lives(context, new Self(), table, gossipSender, bootCounter, standings::isDisconnected);
+        this.lives =
+                new GenerationKeeper(context, new Self(), table, gossipSender, bootCounter, standings::isDisconnected);
         this.probes = new Probes(context, table, health, gossipSender, offsets, this::checkLag, this::silent);
         this.pushPull = new PushPull(context, table, gossipSender);
         this.watchDue = context.clock().monotonic();
@@ -128,11 +129,11 @@ public final class Membership {
     }
 
     /** The known groups of other members, to be kept on disk. */
-    public Map<StoreId, Groups> groups() {
+    public Map<DiskId, SyncedGroups> groups() {
         return table.groups();
     }
 
-    public void remember(Map<StoreId, Groups> groups) {
+    public void remember(Map<DiskId, SyncedGroups> groups) {
         table.remember(groups);
     }
 
@@ -140,7 +141,7 @@ public final class Membership {
         return context;
     }
 
-    public Lives lives() {
+    public GenerationKeeper lives() {
         return lives;
     }
 
@@ -148,7 +149,7 @@ public final class Membership {
         return lives.announcement();
     }
 
-    private void asked(long id, StoreId peer) {
+    private void asked(long id, DiskId peer) {
         lives.past().asked(id, peer);
     }
 
@@ -166,7 +167,7 @@ public final class Membership {
                 new RingVersion(ring.epoch().number(), ring.hash().high()));
     }
 
-    void ringChanged(Roster roster, Set<StoreId> neighbours, RingVersion ring) {
+    void ringChanged(Roster roster, Set<DiskId> neighbours, RingVersion ring) {
         Roster before = table.roster();
         own = own.with(ring);
         table.contactsChanged(new Contacts(roster, self, neighbours));
@@ -184,7 +185,7 @@ public final class Membership {
         standings.publish();
     }
 
-    private void forgetUnless(Roster roster, StoreId store) {
+    private void forgetUnless(Roster roster, DiskId store) {
         if (roster.indexOf(store) < 0) {
             gossipQueue.remove(store);
             suspicions.forget(store);
@@ -207,7 +208,7 @@ public final class Membership {
     }
 
     /** A connection to that member works, or no longer works. The member is probed next. */
-    public void connected(StoreId member, boolean isConnected) {
+    public void connected(DiskId member, boolean isConnected) {
         if (standings.connected(member, isConnected)) {
             probes.probeOutOfTurn(member);
             standings.update(member, own);
@@ -215,14 +216,14 @@ public final class Membership {
         }
     }
 
-    public void slow(StoreId member, boolean isSlow) {
+    public void slow(DiskId member, boolean isSlow) {
         if (standings.slow(member, isSlow)) {
             standings.update(member, own);
             standings.publish();
         }
     }
 
-    public void receive(StoreId from, Gossip gossip) {
+    public void receive(DiskId from, Gossip gossip) {
         if (!gossip.sender().store().equals(from) || isSuperseded) {
             return;
         }
@@ -241,7 +242,7 @@ public final class Membership {
         standings.publish();
     }
 
-    private void answer(StoreId from, Gossip gossip) {
+    private void answer(DiskId from, Gossip gossip) {
         if (gossip instanceof Gossip.Ping ping) {
             gossipSender.ack(from, ping.id(), ping.sender());
         } else if (gossip instanceof Gossip.PingRequest request) {
@@ -259,7 +260,7 @@ public final class Membership {
         }
     }
 
-    private void reportRing(StoreId from, RingVersion theirs) {
+    private void reportRing(DiskId from, RingVersion theirs) {
         if (theirs.epoch() > own.ring().epoch()
                 || theirs.epoch() == own.ring().epoch() && theirs.epoch() > 0 && !theirs.equals(own.ring())) {
             listener.hasRing(from, theirs);
@@ -309,7 +310,7 @@ public final class Membership {
     }
 
     /** A probe ended without an answer, and this node's loop was not late meanwhile. */
-    private void silent(StoreId member) {
+    private void silent(DiskId member) {
         table.record(member)
                 .filter(record -> record.state() != MemberRecord.State.DEAD)
                 .ifPresent(record -> {
@@ -384,7 +385,7 @@ public final class Membership {
         table.believe(all);
     }
 
-    private final class Self implements Lives.Self {
+    private final class Self implements GenerationKeeper.Self {
         @Override
         public MemberRecord own() {
             return own;
@@ -406,7 +407,7 @@ public final class Membership {
         }
 
         @Override
-        public void superseded(Life later) {
+        public void superseded(Generation later) {
             if (!isSuperseded) {
                 isSuperseded = true;
                 listener.superseded(own.life(), later);
@@ -421,7 +422,7 @@ public final class Membership {
     public List<MemberSeen> members() {
         List<MemberSeen> members = new ArrayList<>(table.roster().size());
         for (int index = 0; index < table.roster().size(); index++) {
-            StoreId store = table.roster().store(index);
+            DiskId store = table.roster().store(index);
             MemberRecord record = store.equals(self) ? own : table.record(index);
             members.add(new MemberSeen(record, table.changedAt(store)));
         }

@@ -1,11 +1,11 @@
 package dev.stator.node.membership;
 
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Timers;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -38,16 +38,16 @@ final class Probes {
     private static final int RELAYS_MAX = 256;
 
     private static final class Probe {
-        final StoreId target;
+        final DiskId target;
         final long id;
-        final Life life;
+        final Generation life;
         final Clock.Ticks sent;
         int nacksMissing;
         boolean wasLate;
         Timers.Timer timer = Timers.Timer.NONE;
 
         /** @param life the target's believed life; only that life can be found silent */
-        Probe(StoreId target, long id, Life life, Clock.Ticks sent) {
+        Probe(DiskId target, long id, Generation life, Clock.Ticks sent) {
             this.target = target;
             this.id = id;
             this.life = life;
@@ -56,7 +56,7 @@ final class Probes {
     }
 
     /** A probe for {@code asker}, which calls it {@code askersId}. */
-    private record Relay(StoreId asker, long askersId, StoreId target, Timers.Timer timer) {}
+    private record Relay(DiskId asker, long askersId, DiskId target, Timers.Timer timer) {}
 
     private final GossipContext context;
     private final MemberTable table;
@@ -65,12 +65,12 @@ final class Probes {
     private final ClockOffsets offsets;
     private final ProbeOrder order;
     private final Runnable checkLag;
-    private final Consumer<StoreId> silent;
+    private final Consumer<DiskId> silent;
 
     private final Map<Long, Probe> open = new HashMap<>();
     private final Map<Long, Relay> relays = new HashMap<>();
-    private final Set<StoreId> urgent = new LinkedHashSet<>();
-    private @Nullable StoreId lastDead;
+    private final Set<DiskId> urgent = new LinkedHashSet<>();
+    private @Nullable DiskId lastDead;
     private int periods;
 
     /**
@@ -84,7 +84,7 @@ final class Probes {
             GossipSender gossipSender,
             ClockOffsets offsets,
             Runnable checkLag,
-            Consumer<StoreId> silent) {
+            Consumer<DiskId> silent) {
         this.context = context;
         this.table = table;
         this.health = health;
@@ -124,7 +124,7 @@ final class Probes {
     }
 
     private void probeDeadMember() {
-        StoreId next = lastDead == null ? null : table.dead().higher(lastDead);
+        DiskId next = lastDead == null ? null : table.dead().higher(lastDead);
         if (next == null && !table.dead().isEmpty()) {
             next = table.dead().first();
         }
@@ -134,7 +134,7 @@ final class Probes {
         }
     }
 
-    void probeOutOfTurn(StoreId member) {
+    void probeOutOfTurn(DiskId member) {
         if (urgent.size() < URGENT_MAX && !member.equals(context.self())) {
             urgent.add(member);
             context.timers().after(0, this::probeUrgent);
@@ -148,9 +148,9 @@ final class Probes {
     }
 
     private void probeFirstUrgent() {
-        Iterator<StoreId> first = urgent.iterator();
+        Iterator<DiskId> first = urgent.iterator();
         if (first.hasNext()) {
-            StoreId member = first.next();
+            DiskId member = first.next();
             first.remove();
             probe(member);
         }
@@ -161,7 +161,7 @@ final class Probes {
         others(context.self()).forEach(this::probeOutOfTurn);
     }
 
-    void forget(StoreId member) {
+    void forget(DiskId member) {
         urgent.remove(member);
         for (Iterator<Probe> all = open.values().iterator(); all.hasNext(); ) {
             Probe probe = all.next();
@@ -172,8 +172,8 @@ final class Probes {
         }
     }
 
-    private void probe(StoreId target) {
-        Optional<Life> life = lifeOf(target);
+    private void probe(DiskId target) {
+        Optional<Generation> life = lifeOf(target);
         if (life.isEmpty()) {
             return;
         }
@@ -186,7 +186,7 @@ final class Probes {
 
     private void askOthers(Probe probe) {
         gossipSender.checkConnection(probe.target);
-        for (StoreId helper : others(probe.target)) {
+        for (DiskId helper : others(probe.target)) {
             probe.nacksMissing++;
             gossipSender.ask(helper, probe.id, probe.target);
         }
@@ -210,11 +210,11 @@ final class Probes {
     }
 
     /** Empty for a node that is no member. */
-    private Optional<Life> lifeOf(StoreId member) {
+    private Optional<Generation> lifeOf(DiskId member) {
         return table.record(member).map(MemberRecord::life);
     }
 
-    void acked(StoreId from, Gossip.Ack ack) {
+    void acked(DiskId from, Gossip.Ack ack) {
         Relay relay = relays.get(ack.id());
         if (relay != null && relay.target().equals(from)) {
             relays.remove(ack.id());
@@ -240,7 +240,7 @@ final class Probes {
     }
 
     /** Probes a member for another node, which gets an answer in time in any case. */
-    void probeFor(StoreId asker, Gossip.PingRequest request) {
+    void probeFor(DiskId asker, Gossip.PingRequest request) {
         if (request.target().equals(context.self())) {
             gossipSender.relayAck(asker, request.id());
         } else if (table.roster().indexOf(request.target()) < 0 || relays.size() >= RELAYS_MAX) {
@@ -261,13 +261,13 @@ final class Probes {
     }
 
     /** A few random contacts that are not believed dead, without this one and {@code except}. */
-    private List<StoreId> others(StoreId except) {
+    private List<DiskId> others(DiskId except) {
         int count = context.settings().indirectProbes();
         int size = table.roster().size();
-        List<StoreId> chosen = new ArrayList<>(count);
+        List<DiskId> chosen = new ArrayList<>(count);
         for (int tries = 0; tries < 4 * count + 8 && chosen.size() < Math.min(count, size); tries++) {
             int index = table.contacts().from(context.randomness().below(size));
-            StoreId store = table.roster().store(index);
+            DiskId store = table.roster().store(index);
             if (!store.equals(context.self())
                     && !store.equals(except)
                     && !chosen.contains(store)

@@ -3,7 +3,7 @@ package dev.stator.node.membership;
 import dev.stator.node.message.Gossip;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.TableDigest;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ final class PushPull {
     boolean begin() {
         int size = table.roster().size();
         if (size > 0) {
-            StoreId to = table.roster()
+            DiskId to = table.roster()
                     .store(table.contacts().from(context.randomness().below(size)));
             if (!to.equals(context.self())) {
                 asked = gossipSender.digest(to, table.digest());
@@ -52,7 +52,7 @@ final class PushPull {
         return again;
     }
 
-    void answer(StoreId to, Gossip.Digest theirs) {
+    void answer(DiskId to, Gossip.Digest theirs) {
         List<Integer> differing = table.digest().differences(theirs.digest());
         List<Integer> told = new ArrayList<>();
         List<MemberRecord> records = new ArrayList<>();
@@ -72,12 +72,12 @@ final class PushPull {
     }
 
     /** The other member's records are merged by now. Sends it the records that it lacks. */
-    void sendBack(StoreId to, Gossip.Differences theirs) {
+    void sendBack(DiskId to, Gossip.Differences theirs) {
         if (theirs.id() != asked) {
             return;
         }
         isBehind = !theirs.isWhole();
-        Map<StoreId, MemberRecord> known = new HashMap<>();
+        Map<DiskId, MemberRecord> known = new HashMap<>();
         theirs.news().forEach(record -> known.put(record.store(), record));
         List<MemberRecord> lacking = new ArrayList<>();
         int bytes = 0;

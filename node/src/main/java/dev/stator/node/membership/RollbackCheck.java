@@ -1,9 +1,9 @@
 package dev.stator.node.membership;
 
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class RollbackCheck {
         IN_DOUBT
     }
 
-    interface Doubt {
+    interface Quarantine {
         /** @param heard how many groups a peer remembers, of which only {@code atStart} are here */
         void found(long heard, long atStart);
     }
@@ -51,11 +51,11 @@ final class RollbackCheck {
     private final long atStart;
     private final LongSupplier synced;
     private final Runnable cleared;
-    private final Doubt doubt;
-    private volatile Set<StoreId> compared = Set.of(); // replaced as a whole: other threads read it
-    private final Map<Long, StoreId> asked = new LinkedHashMap<>() {
+    private final Quarantine doubt;
+    private volatile Set<DiskId> compared = Set.of(); // replaced as a whole: other threads read it
+    private final Map<Long, DiskId> asked = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, StoreId> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Long, DiskId> eldest) {
             return size() > ASKED_MAX; // it is asked again
         }
     };
@@ -69,7 +69,7 @@ final class RollbackCheck {
      * @param synced how many are synced by now
      * @param cleared runs when no peer in reach remembers more: the node may serve
      */
-    RollbackCheck(Clock clock, Phase phase, long atStart, LongSupplier synced, Runnable cleared, Doubt doubt) {
+    RollbackCheck(Clock clock, Phase phase, long atStart, LongSupplier synced, Runnable cleared, Quarantine doubt) {
         this.clock = clock;
         this.phase = phase;
         this.atStart = atStart;
@@ -99,32 +99,33 @@ final class RollbackCheck {
     }
 
     /** The groups that this node reports in this life. */
-    Groups told(Life life, Groups before) {
+    SyncedGroups told(Generation life, SyncedGroups before) {
         if (!isClaimed) {
-            return Groups.NONE;
+            return SyncedGroups.NONE;
         }
         // a life taken while this process serves begins with all groups that it has reported
-        Groups own = before.life().equals(life) ? before : Groups.begun(life, Math.max(atStart, before.synced()));
+        SyncedGroups own =
+                before.life().equals(life) ? before : SyncedGroups.begun(life, Math.max(atStart, before.synced()));
         return phase == Phase.IN_DOUBT ? own : own.synced(synced.getAsLong());
     }
 
     /** A question with this node's own record was sent. */
-    void asked(long id, StoreId peer) {
+    void asked(long id, DiskId peer) {
         if (!compared.contains(peer)) {
             asked.put(id, peer);
         }
     }
 
     /** Has that peer compared what it remembers, without finding more? Any thread. */
-    boolean hasCompared(StoreId store) {
+    boolean hasCompared(DiskId store) {
         return compared.contains(store);
     }
 
     /** Takes an answer, after the peer's records of this node were {@link #heard}. */
-    void answered(long id, StoreId by) {
+    void answered(long id, DiskId by) {
         if (by.equals(asked.remove(id))) {
             if (!compared.contains(by)) {
-                Set<StoreId> more = new HashSet<>(compared); // shards read the set before
+                Set<DiskId> more = new HashSet<>(compared); // shards read the set before
                 more.add(by);
                 compared = more;
             }
@@ -135,8 +136,8 @@ final class RollbackCheck {
     }
 
     /** A peer remembers these groups of this node. */
-    void heard(Life life, Groups before, Groups theirs) {
-        Groups own = isClaimed ? told(life, before) : Groups.begun(Life.UNKNOWN, atStart);
+    void heard(Generation life, SyncedGroups before, SyncedGroups theirs) {
+        SyncedGroups own = isClaimed ? told(life, before) : SyncedGroups.begun(Generation.UNKNOWN, atStart);
         long most = own.mostBeside(theirs);
         if (phase != Phase.IN_DOUBT && most > own.atStart()) {
             phase = Phase.IN_DOUBT;
@@ -149,14 +150,14 @@ final class RollbackCheck {
      *
      * @param isDisconnected whether a connection to that node was tried and does not work
      */
-    void review(Roster roster, StoreId self, Predicate<StoreId> isDisconnected) {
+    void review(Roster roster, DiskId self, Predicate<DiskId> isDisconnected) {
         if (phase != Phase.ASKING) {
             return;
         }
         int missing = 0;
         int inReach = 0;
         for (int index = 0; index < roster.size(); index++) {
-            StoreId store = roster.store(index);
+            DiskId store = roster.store(index);
             if (!store.equals(self) && !compared.contains(store)) {
                 missing++;
                 inReach += isDisconnected.test(store) ? 0 : 1;

@@ -1,10 +1,10 @@
 package dev.stator.node.membership;
 
 import dev.stator.node.message.TableDigest;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,12 +18,12 @@ import java.util.Set;
 final class Roster {
     static final Roster EMPTY = new Roster(List.of(), List.of(), Set.of());
 
-    private final List<StoreId> stores;
+    private final List<DiskId> stores;
     private final List<Endpoint> endpoints;
-    private final Set<StoreId> left;
+    private final Set<DiskId> left;
     private final List<List<Integer>> byBucket = new ArrayList<>();
 
-    private Roster(List<StoreId> stores, List<Endpoint> endpoints, Set<StoreId> left) {
+    private Roster(List<DiskId> stores, List<Endpoint> endpoints, Set<DiskId> left) {
         this.stores = List.copyOf(stores);
         this.endpoints = List.copyOf(endpoints);
         this.left = Set.copyOf(left);
@@ -40,10 +40,10 @@ final class Roster {
     }
 
     /** @param members ascending */
-    static Roster of(Collection<Member> members, Set<StoreId> removed) {
-        List<StoreId> stores = new ArrayList<>();
+    static Roster of(Collection<Member> members, Set<DiskId> removed) {
+        List<DiskId> stores = new ArrayList<>();
         List<Endpoint> endpoints = new ArrayList<>();
-        Set<StoreId> left = new HashSet<>();
+        Set<DiskId> left = new HashSet<>();
         for (Member member : members) {
             if (removed.contains(member.id())) {
                 continue;
@@ -59,7 +59,7 @@ final class Roster {
     }
 
     /** The stores that have left and may come back. */
-    Set<StoreId> left() {
+    Set<DiskId> left() {
         return left;
     }
 
@@ -67,7 +67,7 @@ final class Roster {
         return stores.size();
     }
 
-    StoreId store(int index) {
+    DiskId store(int index) {
         return stores.get(index);
     }
 
@@ -80,7 +80,7 @@ final class Roster {
         return Collections.unmodifiableList(byBucket.get(bucket));
     }
 
-    int indexOf(StoreId store) {
+    int indexOf(DiskId store) {
         return Collections.binarySearch(stores, store);
     }
 }

@@ -2,7 +2,7 @@ package dev.stator.node.membership;
 
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -17,7 +17,7 @@ final class Suspicions {
     private record Open(MemberRecord record, Clock.Ticks since, long graceMillis) {}
 
     private final MembershipSettings settings;
-    private final Map<StoreId, Open> open = new TreeMap<>();
+    private final Map<DiskId, Open> open = new TreeMap<>();
 
     Suspicions(MembershipSettings settings) {
         this.settings = settings;
@@ -40,7 +40,7 @@ final class Suspicions {
                         : new Open(record, now, 0));
     }
 
-    void forget(StoreId member) {
+    void forget(DiskId member) {
         open.remove(member);
     }
 

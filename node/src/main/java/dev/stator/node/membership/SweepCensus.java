@@ -2,7 +2,7 @@ package dev.stator.node.membership;
 
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Sweep;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
  * @param least the smallest number that any member has adopted, and the smallest that any has drained
  * @param behind some of the members that have drained no more than that, ascending
  */
-record SweepCensus(long largest, Sweep least, List<StoreId> behind) {
+record SweepCensus(long largest, Sweep least, List<DiskId> behind) {
     private static final int BEHIND_MAX = 16;
 
     SweepCensus {
@@ -22,7 +22,7 @@ record SweepCensus(long largest, Sweep least, List<StoreId> behind) {
     }
 
     /** @param own this node's sweep, which the table may not have yet */
-    static SweepCensus of(MemberTable table, StoreId self, Sweep own) {
+    static SweepCensus of(MemberTable table, DiskId self, Sweep own) {
         Sweep told = table.record(self).map(MemberRecord::sweep).orElse(own);
         SweepTally all = table.sweeps();
         all.change(told, own);
@@ -32,10 +32,10 @@ record SweepCensus(long largest, Sweep least, List<StoreId> behind) {
         return census;
     }
 
-    private static List<StoreId> behind(MemberTable table, StoreId self, Sweep own, long drained) {
-        List<StoreId> behind = new ArrayList<>();
+    private static List<DiskId> behind(MemberTable table, DiskId self, Sweep own, long drained) {
+        List<DiskId> behind = new ArrayList<>();
         for (int index = 0; index < table.roster().size() && behind.size() < BEHIND_MAX; index++) {
-            StoreId store = table.roster().store(index);
+            DiskId store = table.roster().store(index);
             Sweep sweep = store.equals(self) ? own : table.record(index).sweep();
             if (sweep.drained() <= drained) {
                 behind.add(store);

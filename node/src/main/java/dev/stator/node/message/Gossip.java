@@ -1,6 +1,6 @@
 package dev.stator.node.message;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 
 /**
@@ -29,7 +29,7 @@ public sealed interface Gossip extends Message {
      * "I get no answer from {@code target}; ask it for me." Answered by {@link Ack} if the target answers, else by
      * {@link Nack}.
      */
-    record PingRequest(long id, StoreId target, MemberRecord sender, List<MemberRecord> news) implements Gossip {
+    record PingRequest(long id, DiskId target, MemberRecord sender, List<MemberRecord> news) implements Gossip {
         public PingRequest {
             news = List.copyOf(news);
         }

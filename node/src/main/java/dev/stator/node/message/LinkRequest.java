@@ -72,6 +72,6 @@ public sealed interface LinkRequest {
     }
 
     /** "Ask all owners about these tombstones." Answered by {@link LinkReply.Objections}. */
-    record Tombstones(int partition, long linkSet, PurgeStep step, List<TreeRequest.KeySum> keys)
+    record Tombstones(int partition, long linkSet, PurgeStep step, List<MerkleRequest.KeySum> keys)
             implements OfPartition {}
 }

@@ -1,6 +1,6 @@
 package dev.stator.node.message;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -24,23 +24,23 @@ import java.util.TreeSet;
  * suspicions under one refutation join their accusers.
  *
  * <p>Beside the claim are numbers that only grow, and of which the larger holds: the member's ring, its {@link Sweep},
- * and its {@link Groups}. Ring and groups change all the time on all members. They travel with a record, and are no
- * reason to send one.
+ * and its {@link SyncedGroups}. Ring and groups change all the time on all members. They travel with a record, and are
+ * no reason to send one.
  *
  * @param refutation raised by the member when it contradicts a claim or changes its {@code profile}
  * @param accusers of a suspect: up to {@value #ACCUSERS_MAX} nodes that each got no answer from it; ascending
  * @param groups how many groups of writes its disk has synced, in this life and before
  */
 public record MemberRecord(
-        StoreId store,
-        Life life,
+        DiskId store,
+        Generation life,
         long refutation,
         State state,
-        List<StoreId> accusers,
+        List<DiskId> accusers,
         Profile profile,
         RingVersion ring,
         Sweep sweep,
-        Groups groups) {
+        SyncedGroups groups) {
 
     public static final int ACCUSERS_MAX = 4;
 
@@ -71,14 +71,22 @@ public record MemberRecord(
     }
 
     /** A member of the ring that nothing is known of. It counts as alive, and any news overrides it. */
-    public static MemberRecord unheard(StoreId store, Profile profile) {
+    public static MemberRecord unheard(DiskId store, Profile profile) {
         return new MemberRecord(
-                store, Life.UNKNOWN, 0, State.ALIVE, List.of(), profile, RingVersion.NONE, Sweep.NONE, Groups.NONE);
+                store,
+                Generation.UNKNOWN,
+                0,
+                State.ALIVE,
+                List.of(),
+                profile,
+                RingVersion.NONE,
+                Sweep.NONE,
+                SyncedGroups.NONE);
     }
 
     /** What a node says of itself when its life begins. */
-    public static MemberRecord born(StoreId store, Life life, Profile profile, RingVersion ring) {
-        return new MemberRecord(store, life, 0, State.ALIVE, List.of(), profile, ring, Sweep.NONE, Groups.NONE);
+    public static MemberRecord born(DiskId store, Generation life, Profile profile, RingVersion ring) {
+        return new MemberRecord(store, life, 0, State.ALIVE, List.of(), profile, ring, Sweep.NONE, SyncedGroups.NONE);
     }
 
     /** Does this claim hold against {@code other}, which is about the same node? */
@@ -88,7 +96,7 @@ public record MemberRecord(
     }
 
     public boolean isHeard() {
-        return !life.equals(Life.UNKNOWN) || state != State.ALIVE;
+        return !life.equals(Generation.UNKNOWN) || state != State.ALIVE;
     }
 
     public boolean isAlive() {
@@ -100,10 +108,10 @@ public record MemberRecord(
         int order = BY_CLAIM.compare(this, other);
         MemberRecord winner = order < 0 ? other : this;
         MemberRecord loser = order < 0 ? this : other;
-        List<StoreId> all = order == 0 ? first(winner.accusers, loser.accusers) : winner.accusers;
+        List<DiskId> all = order == 0 ? first(winner.accusers, loser.accusers) : winner.accusers;
         RingVersion newest = loser.ring.compareTo(winner.ring) > 0 ? loser.ring : winner.ring;
         Sweep farthest = winner.sweep.merge(loser.sweep);
-        Groups most = winner.groups.merge(loser.groups);
+        SyncedGroups most = winner.groups.merge(loser.groups);
         if (all == winner.accusers && newest == winner.ring && farthest == winner.sweep && most == winner.groups) {
             return winner;
         }
@@ -113,17 +121,17 @@ public record MemberRecord(
     }
 
     /** The smallest IDs of both lists: the same result in any order of merging. */
-    private static List<StoreId> first(List<StoreId> some, List<StoreId> others) {
+    private static List<DiskId> first(List<DiskId> some, List<DiskId> others) {
         if (some.containsAll(others)) {
             return some;
         }
-        TreeSet<StoreId> union = new TreeSet<>(some);
+        TreeSet<DiskId> union = new TreeSet<>(some);
         union.addAll(others);
         return union.stream().limit(ACCUSERS_MAX).toList();
     }
 
     /** {@code by} got no answer, neither directly nor through other nodes. */
-    public MemberRecord suspected(StoreId by) {
+    public MemberRecord suspected(DiskId by) {
         if (state == State.DEAD) {
             throw illegal(State.SUSPECT);
         }
@@ -161,7 +169,7 @@ public record MemberRecord(
         return new MemberRecord(store, life, next, State.ALIVE, List.of(), profile, ring, sweep, groups);
     }
 
-    public MemberRecord reborn(Life later) {
+    public MemberRecord reborn(Generation later) {
         if (!later.isAfter(life)) {
             throw new IllegalStateException("life " + later + " does not come after " + life + ": " + store);
         }
@@ -187,7 +195,7 @@ public record MemberRecord(
                 : new MemberRecord(store, life, refutation, state, accusers, profile, ring, next, groups);
     }
 
-    public MemberRecord with(Groups next) {
+    public MemberRecord with(SyncedGroups next) {
         return next.equals(groups)
                 ? this
                 : new MemberRecord(store, life, refutation, state, accusers, profile, ring, sweep, next);

@@ -1,6 +1,6 @@
 package dev.stator.node.message;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class TableDigest {
         return new TableDigest(sums.clone());
     }
 
-    public static int bucketOf(StoreId store) {
+    public static int bucketOf(DiskId store) {
         return (int) store.low() & BUCKETS - 1;
     }
 
@@ -66,7 +66,7 @@ public final class TableDigest {
         mixed = mix(mixed, record.life().random());
         mixed = mix(mixed, record.refutation());
         mixed = mix(mixed, stateCode(record.state()));
-        for (StoreId accuser : record.accusers()) {
+        for (DiskId accuser : record.accusers()) {
             mixed = mix(mixed, accuser.low());
         }
         mixed = mix(mixed, record.sweep().adopted());

@@ -1,6 +1,6 @@
 package dev.stator.node.message;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * How far the copy of one partition to its joining owner is.
@@ -10,4 +10,4 @@ import dev.stator.ring.StoreId;
  * @param records how many were copied since the joining owner's process started
  * @param share the part of the partition that is copied, 0 to 1
  */
-public record TransferProgress(int partition, StoreId from, StoreId to, long records, long bytes, double share) {}
+public record TransferProgress(int partition, DiskId from, DiskId to, long records, long bytes, double share) {}

@@ -2,7 +2,7 @@ package dev.stator.node.port;
 
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,13 +33,13 @@ public final class Calls {
 
     /** Learns how each request to a replica ended, and after how long. Called on the loop. */
     public interface Observer {
-        void ended(StoreId peer, Ask ask, long nanos, Ending ending);
+        void ended(DiskId peer, Ask ask, long nanos, Ending ending);
     }
 
     /**
      * @param ask null if the time says nothing of the receiver: a forwarded write waits for others, a hint for its turn
      */
-    private record Call(StoreId to, @Nullable Ask ask, long openedNanos, Consumer<Reply> then) {}
+    private record Call(DiskId to, @Nullable Ask ask, long openedNanos, Consumer<Reply> then) {}
 
     private final int shard;
     private final Timers timers;
@@ -61,12 +61,12 @@ public final class Calls {
     }
 
     /** A request whose time says nothing of the receiver. */
-    public RequestId open(StoreId to, Consumer<Reply> then) {
+    public RequestId open(DiskId to, Consumer<Reply> then) {
         return open(to, null, then);
     }
 
     /** A request with a timeout. {@code then} gets the reply, or nothing after {@code timeoutMillis}. */
-    public RequestId open(StoreId to, long timeoutMillis, Consumer<Optional<Reply>> then) {
+    public RequestId open(DiskId to, long timeoutMillis, Consumer<Optional<Reply>> then) {
         RequestId id = unanswered();
         Timers.Timer timer = timers.after(timeoutMillis, () -> {
             if (open.remove(id) != null) {
@@ -80,7 +80,7 @@ public final class Calls {
         return id;
     }
 
-    public RequestId open(StoreId to, @Nullable Ask ask, Consumer<Reply> then) {
+    public RequestId open(DiskId to, @Nullable Ask ask, Consumer<Reply> then) {
         RequestId id = unanswered();
         open.put(id, new Call(to, ask, ask == null ? 0 : nanos.getAsLong(), then));
         return id;
@@ -105,7 +105,7 @@ public final class Calls {
     }
 
     /** Takes a reply. One from a node that was not asked is dropped. */
-    public void reply(StoreId from, Reply reply) {
+    public void reply(DiskId from, Reply reply) {
         Call call = open.get(reply.id());
         if (call != null && call.to().equals(from)) {
             open.remove(reply.id());

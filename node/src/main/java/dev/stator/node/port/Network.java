@@ -1,7 +1,7 @@
 package dev.stator.node.port;
 
 import dev.stator.node.message.Message;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * Sends one message to another store of this cluster, never to this one. Called on the shard's loop; never blocks or
@@ -9,13 +9,13 @@ import dev.stator.ring.StoreId;
  * Shard.receive}, on the loop of the shard that they are for.
  */
 public interface Network {
-    void send(StoreId to, Message message);
+    void send(DiskId to, Message message);
 
     /** Tells the network that the store does not answer. The connection may be broken without any sign of it. */
-    default void check(StoreId to) {}
+    default void check(DiskId to) {}
 
     /** The shortest time that a message to the store and its answer have taken; 0 while it is unknown. */
-    default int roundTripMillis(StoreId to) {
+    default int roundTripMillis(DiskId to) {
         return 0;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It adds up what a scan finds, page by page.
  *   <li>A write of a key that is counted already changes the count as it changes the leaf.
  *   <li>A key whose write is under way while a page is read may appear there with its old or its new state, or not at
- *       all. The state written last counts for it. So the sum is of the same moment as the sum of {@link LeafTable}.
+ *       all. The state written last counts for it. So the sum is of the same moment as the sum of {@link MerkleLeaves}.
  *   <li>Other writes need no memory, since a later page shows them.
  * </ol>
  *

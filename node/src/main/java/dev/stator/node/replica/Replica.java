@@ -19,9 +19,9 @@ import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.Version;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,13 +55,13 @@ public final class Replica {
     private static final int PER_WRITE_BYTES = 512;
 
     /** Tells whether requests for a partition must wait, since the node's data of it may be of an earlier time. */
-    public interface Entrance {
+    public interface PartitionGate {
         boolean isClosed(int partition);
     }
 
     private record Held(Request.ToReplica request, Consumer<Reply> answer, Clock.Ticks deadline) {}
 
-    private final StoreId self;
+    private final DiskId self;
     private final boolean isBuffered;
     private final Records records;
     private final HintBook hints;
@@ -69,20 +69,20 @@ public final class Replica {
     private final Clock clock;
     private final Telemetry telemetry;
     private final ByteBudget copies;
-    private final Entrance entrance;
+    private final PartitionGate entrance;
     private final Deque<Held> held = new ArrayDeque<>();
     private Consumer<Key> handoffReport = key -> {};
     private @Nullable ClusterView view;
 
     /** @param isBuffered whether writes count as durable before their fsync, as in Buffered stores */
     public Replica(
-            StoreId self,
+            DiskId self,
             boolean isBuffered,
             Records records,
             HintBook hints,
             Versioning versioning,
             Ports ports,
-            Entrance entrance) {
+            PartitionGate entrance) {
         this.self = self;
         this.isBuffered = isBuffered;
         this.records = records;

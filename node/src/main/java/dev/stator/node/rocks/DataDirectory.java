@@ -1,10 +1,10 @@
 package dev.stator.node.rocks;
 
 import dev.stator.node.kernel.StoreSettings;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
 import dev.stator.ring.RingStateCodec;
-import dev.stator.ring.StoreId;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -197,9 +197,9 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static StoreId freshStoreId() {
+    private static DiskId freshStoreId() {
         SecureRandom random = new SecureRandom();
-        return new StoreId(random.nextLong(), random.nextLong());
+        return new DiskId(random.nextLong(), random.nextLong());
     }
 
     /**
@@ -223,7 +223,7 @@ public final class DataDirectory implements AutoCloseable {
                 .fileKey();
     }
 
-    public StoreId storeId() {
+    public DiskId storeId() {
         return identity.storeId();
     }
 

@@ -4,7 +4,7 @@ import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.kernel.StoreSettings.ConflictResolution;
 import dev.stator.node.kernel.StoreSettings.Durability;
 import dev.stator.node.kernel.StoreSettings.QuorumMode;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import java.util.Map;
  * The content of the file {@code store}: the id of the store and its immutable settings. It is text, one line per
  * value, so that people can read it.
  */
-record DirectoryIdentity(StoreId storeId, StoreSettings settings) {
+record DirectoryIdentity(DiskId storeId, StoreSettings settings) {
     private static final String FORMAT = "stator data directory 1";
 
     /** Describes each setting that differs from {@code configured}, under its configuration key. */
@@ -63,7 +63,7 @@ record DirectoryIdentity(StoreId storeId, StoreSettings settings) {
                 number(values, "partitions"),
                 ConflictResolution.valueOf(value(values, "conflictResolution")),
                 Durability.valueOf(value(values, "durability")));
-        return new DirectoryIdentity(StoreId.parse(value(values, "storeId")), settings);
+        return new DirectoryIdentity(DiskId.parse(value(values, "storeId")), settings);
     }
 
     private static Map<String, String> lines(StoreSettings settings) {

@@ -5,7 +5,7 @@ import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.port.Network;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class GatedNetwork {
     /** Decides which nodes may get messages about data, and handles the messages to others. */
     public interface Guard {
-        boolean isTrusted(StoreId to);
+        boolean isTrusted(DiskId to);
 
-        void untrusted(StoreId to, Message message);
+        void untrusted(DiskId to, Message message);
     }
 
     private volatile @Nullable Guard guard;
@@ -30,7 +30,7 @@ public final class GatedNetwork {
     public Network to(Network outside) {
         return new Network() {
             @Override
-            public void send(StoreId to, Message message) {
+            public void send(DiskId to, Message message) {
                 Guard now = guard;
                 if (!isAboutData(message) || now != null && now.isTrusted(to)) {
                     outside.send(to, message);
@@ -40,12 +40,12 @@ public final class GatedNetwork {
             }
 
             @Override
-            public void check(StoreId to) {
+            public void check(DiskId to) {
                 outside.check(to);
             }
 
             @Override
-            public int roundTripMillis(StoreId to) {
+            public int roundTripMillis(DiskId to) {
                 return outside.roundTripMillis(to);
             }
         };

@@ -6,7 +6,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * On shard 0's loop.
  */
 public final class PeerGate {
-    enum Fate {
+    enum Verdict {
         PASS,
         HOLD,
         REFUSE,
@@ -40,12 +40,12 @@ public final class PeerGate {
     private static final int HELD_MAX = 1024;
     private static final long HELD_BYTES_MAX = 32L << 20;
 
-    private record Held(StoreId other, boolean isOut, Message message, Clock.Ticks since) {}
+    private record Held(DiskId other, boolean isOut, Message message, Clock.Ticks since) {}
 
     private final Ports ports;
-    private final Predicate<StoreId> hasCompared;
-    private final Consumer<StoreId> askToCompare;
-    private final BiConsumer<StoreId, Message> heard;
+    private final Predicate<DiskId> hasCompared;
+    private final Consumer<DiskId> askToCompare;
+    private final BiConsumer<DiskId, Message> heard;
     private final Deque<Held> held = new ArrayDeque<>();
     private long heldBytes;
 
@@ -56,30 +56,30 @@ public final class PeerGate {
      */
     public PeerGate(
             Ports ports,
-            Predicate<StoreId> hasCompared,
-            Consumer<StoreId> askToCompare,
-            BiConsumer<StoreId, Message> heard) {
+            Predicate<DiskId> hasCompared,
+            Consumer<DiskId> askToCompare,
+            BiConsumer<DiskId, Message> heard) {
         this.ports = ports;
         this.hasCompared = hasCompared;
         this.askToCompare = askToCompare;
         this.heard = heard;
     }
 
-    static Fate ofReceived(Message message, boolean isInDoubt, boolean hasCompared) {
+    static Verdict ofReceived(Message message, boolean isInDoubt, boolean hasCompared) {
         boolean canBeRefused = message instanceof Request.ToReplica || message instanceof PartitionRequest;
         if (isInDoubt) {
-            return canBeRefused ? Fate.REFUSE : Fate.DROP;
+            return canBeRefused ? Verdict.REFUSE : Verdict.DROP;
         } else if (hasCompared) {
-            return Fate.PASS;
+            return Verdict.PASS;
         }
-        return message instanceof PartitionRequest ? Fate.REFUSE : Fate.HOLD;
+        return message instanceof PartitionRequest ? Verdict.REFUSE : Verdict.HOLD;
     }
 
-    static Fate ofSent(boolean isInDoubt, boolean hasCompared) {
+    static Verdict ofSent(boolean isInDoubt, boolean hasCompared) {
         if (isInDoubt) {
-            return Fate.DROP;
+            return Verdict.DROP;
         }
-        return hasCompared ? Fate.PASS : Fate.HOLD;
+        return hasCompared ? Verdict.PASS : Verdict.HOLD;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class PeerGate {
      *
      * @param epoch of this node's ring, 0 without one
      */
-    public void receive(StoreId from, Message message, boolean isInDoubt, long epoch) {
+    public void receive(DiskId from, Message message, boolean isInDoubt, long epoch) {
         switch (ofReceived(message, isInDoubt, hasCompared.test(from))) {
             case PASS -> heard.accept(from, message);
             case HOLD -> hold(from, false, message);
@@ -101,7 +101,7 @@ public final class PeerGate {
         }
     }
 
-    public void send(StoreId to, Message message, boolean isInDoubt) {
+    public void send(DiskId to, Message message, boolean isInDoubt) {
         switch (ofSent(isInDoubt, hasCompared.test(to))) {
             case PASS -> ports.network().send(to, message);
             case HOLD -> hold(to, true, message);
@@ -109,7 +109,7 @@ public final class PeerGate {
         }
     }
 
-    private void refuse(StoreId from, Message message, long epoch) {
+    private void refuse(DiskId from, Message message, long epoch) {
         if (message instanceof Request request) {
             ports.network().send(from, new Reply.Refused(request.id(), Reply.Reason.NOT_READY, epoch));
         } else if (message instanceof PartitionRequest question) {
@@ -117,7 +117,7 @@ public final class PeerGate {
         }
     }
 
-    private void hold(StoreId other, boolean isOut, Message message) {
+    private void hold(DiskId other, boolean isOut, Message message) {
         askToCompare.accept(other);
         Clock.Ticks now = ports.clock().monotonic();
         held.add(new Held(other, isOut, message, now));
@@ -132,7 +132,7 @@ public final class PeerGate {
     }
 
     /** That node may have compared by now. If so, its messages go on. */
-    public void review(StoreId store) {
+    public void review(DiskId store) {
         if (held.isEmpty() || !hasCompared.test(store)) {
             return;
         }

@@ -1,8 +1,8 @@
 package dev.stator.node.rollback;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ final class RingGap {
      *
      * @param before the newest ring on this disk until now
      */
-    static Optional<String> between(RingState before, RingState next, StoreId self) {
+    static Optional<String> between(RingState before, RingState next, DiskId self) {
         int unknown = 0;
         for (int partition = 0; partition < next.partitions(); partition++) {
             if (next.placement(partition).readers().contains(self)
@@ -36,15 +36,15 @@ final class RingGap {
     }
 
     /** A store that was removed by force has left without a step of its own. */
-    private static boolean hasLeft(RingState ring, StoreId store) {
+    private static boolean hasLeft(RingState ring, DiskId store) {
         return isIn(Member.State.LEFT, ring, store) && !ring.removed().contains(store);
     }
 
-    private static boolean isActive(RingState ring, StoreId store) {
+    private static boolean isActive(RingState ring, DiskId store) {
         return isIn(Member.State.ACTIVE, ring, store);
     }
 
-    private static boolean isIn(Member.State state, RingState ring, StoreId store) {
+    private static boolean isIn(Member.State state, RingState ring, DiskId store) {
         return ring.member(store).filter(member -> member.state() == state).isPresent();
     }
 }

@@ -1,6 +1,6 @@
 package dev.stator.node.rollback;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.function.Consumer;
 
 /**
@@ -11,7 +11,7 @@ public interface RollbackControl {
      * Notes the acceptance if {@code store} is this node and in doubt. {@code then} runs once that is durable, or
      * refused. A repeated acceptance counts once.
      */
-    void accept(StoreId store, Consumer<Acceptance> then);
+    void accept(DiskId store, Consumer<Acceptance> then);
 
     sealed interface Acceptance {
         /**

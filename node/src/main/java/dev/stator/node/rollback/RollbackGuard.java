@@ -1,15 +1,15 @@
 package dev.stator.node.rollback;
 
 import dev.stator.node.membership.Membership;
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.port.Notes;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Timers;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -56,7 +56,7 @@ public final class RollbackGuard {
     private final DiskHistory disk;
     private final Events events;
     private final Runnable cleared;
-    private Map<StoreId, Groups> kept = Map.of();
+    private Map<DiskId, SyncedGroups> kept = Map.of();
     private volatile boolean isCleared;
     private volatile @Nullable String reason;
     private @Nullable Membership membership;
@@ -114,7 +114,7 @@ public final class RollbackGuard {
     }
 
     /** A newer ring has arrived, and no shard has seen it yet. */
-    public void ringChanged(RingState before, RingState next, StoreId self) {
+    public void ringChanged(RingState before, RingState next, DiskId self) {
         if (reason == null) {
             RingGap.between(before, next, self).ifPresent(why -> found(why, true));
         }
@@ -150,7 +150,7 @@ public final class RollbackGuard {
         timers.after(KEEP_MILLIS, this::keepHeard);
         Membership gossip = membership;
         if (gossip != null && reason == null) {
-            Map<StoreId, Groups> now = gossip.groups();
+            Map<DiskId, SyncedGroups> now = gossip.groups();
             if (!now.equals(kept)) {
                 kept = now;
                 notes.write(HEARD, encoded(now), () -> {});
@@ -158,7 +158,7 @@ public final class RollbackGuard {
         }
     }
 
-    static byte[] encoded(Map<StoreId, Groups> heard) {
+    static byte[] encoded(Map<DiskId, SyncedGroups> heard) {
         ByteSink sink = new ByteSink(STORE_BYTES * heard.size() + 10).varint(heard.size());
         heard.forEach((store, groups) -> sink.int64(store.high())
                 .int64(store.low())
@@ -170,13 +170,13 @@ public final class RollbackGuard {
         return sink.toByteArray();
     }
 
-    static Map<StoreId, Groups> decoded(byte[] bytes) {
+    static Map<DiskId, SyncedGroups> decoded(byte[] bytes) {
         ByteSource source = new ByteSource(bytes);
-        Map<StoreId, Groups> heard = new TreeMap<>();
+        Map<DiskId, SyncedGroups> heard = new TreeMap<>();
         for (long left = source.varint(); left > 0; left--) {
-            StoreId store = new StoreId(source.int64(), source.int64());
-            Life life = new Life(source.varint(), source.int64());
-            heard.put(store, new Groups(life, source.varint(), source.varint(), source.varint()));
+            DiskId store = new DiskId(source.int64(), source.int64());
+            Generation life = new Generation(source.varint(), source.int64());
+            heard.put(store, new SyncedGroups(life, source.varint(), source.varint(), source.varint()));
         }
         return heard;
     }

@@ -13,9 +13,9 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Timers;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,11 +55,11 @@ final class IncomingTransfer {
     private final Placement.Move move;
     private final Runnable progressed;
     private final Runnable filled;
-    private final Set<StoreId> copied;
+    private final Set<DiskId> copied;
     private final KeptHints hints;
     private ClusterView view;
 
-    private @Nullable StoreId source;
+    private @Nullable DiskId source;
     private Optional<Key> merged; // all records of the source up to this key are here
     private Optional<Key> asked; // all up to this key have been asked for
     private boolean isLastAsked;
@@ -143,11 +143,11 @@ final class IncomingTransfer {
     /** Can the copy of this partition go on now? Also true if no owner is left, since there is nothing to copy. */
     static boolean isAnySourceReachable(ClusterView view, int partition) {
         Placement placement = view.ring().placement(partition);
-        StoreId from = placement.move().orElseThrow().from();
+        DiskId from = placement.move().orElseThrow().from();
         if (!view.ring().removed().contains(from)) {
             return view.isReachable(from);
         }
-        List<StoreId> others = new ArrayList<>(placement.owners());
+        List<DiskId> others = new ArrayList<>(placement.owners());
         others.removeAll(view.ring().removed());
         return others.isEmpty() || others.stream().anyMatch(view::isReachable);
     }
@@ -175,7 +175,7 @@ final class IncomingTransfer {
                 finish();
                 return;
             }
-            Optional<StoreId> from = nextSource();
+            Optional<DiskId> from = nextSource();
             if (from.isEmpty()) {
                 later();
                 return;
@@ -195,12 +195,12 @@ final class IncomingTransfer {
         }
     }
 
-    private boolean isRemoved(StoreId store) {
+    private boolean isRemoved(DiskId store) {
         return view.ring().removed().contains(store);
     }
 
-    private List<StoreId> otherOwners() {
-        List<StoreId> others = new ArrayList<>(placement.owners());
+    private List<DiskId> otherOwners() {
+        List<DiskId> others = new ArrayList<>(placement.owners());
         others.removeIf(store -> store.equals(move.from()) || isRemoved(store));
         return others;
     }
@@ -221,14 +221,14 @@ final class IncomingTransfer {
                 : 1;
     }
 
-    private Optional<StoreId> nextSource() {
-        List<StoreId> sources = isRemoved(move.from()) ? otherOwners() : List.of(move.from());
+    private Optional<DiskId> nextSource() {
+        List<DiskId> sources = isRemoved(move.from()) ? otherOwners() : List.of(move.from());
         return sources.stream()
                 .filter(store -> !copied.contains(store) && view.isReachable(store))
                 .findFirst();
     }
 
-    private void ask(StoreId from) {
+    private void ask(DiskId from) {
         RequestId id = context.calls().open(from, PAGE_TIMEOUT_MILLIS, reply -> {
             request = null;
             if (reply.orElse(null) instanceof Reply.Page page) {

@@ -3,8 +3,8 @@ package dev.stator.node.transfer;
 import dev.stator.node.port.Change;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +23,8 @@ record PartitionNote(
         Stage stage,
         int placementVersion,
         long since,
-        List<StoreId> copied,
-        Optional<StoreId> source,
+        List<DiskId> copied,
+        Optional<DiskId> source,
         Optional<Key> after) {
 
     enum Stage {
@@ -93,12 +93,12 @@ record PartitionNote(
         Stage stage = STAGES.get(source.int8());
         int version = source.count(Integer.MAX_VALUE);
         long since = source.varint();
-        List<StoreId> copied = new ArrayList<>();
+        List<DiskId> copied = new ArrayList<>();
         for (int left = source.count(Byte.MAX_VALUE); left > 0; left--) {
-            copied.add(new StoreId(source.int64(), source.int64()));
+            copied.add(new DiskId(source.int64(), source.int64()));
         }
-        Optional<StoreId> from =
-                source.int8() == 1 ? Optional.of(new StoreId(source.int64(), source.int64())) : Optional.empty();
+        Optional<DiskId> from =
+                source.int8() == 1 ? Optional.of(new DiskId(source.int64(), source.int64())) : Optional.empty();
         Optional<Key> after = source.int8() == 1 ? Optional.of(Key.of(source.sized(Key.MAX_BYTES))) : Optional.empty();
         return new PartitionNote(stage, version, since, copied, from, after);
     }

@@ -9,9 +9,9 @@ import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Timers;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class Transfers {
      * @param writeQuorum W
      * @param leftoverMillis how long data is kept after its partition has moved away
      */
-    public record Settings(StoreId self, int shard, int shards, int partitions, int writeQuorum, long leftoverMillis) {}
+    public record Settings(DiskId self, int shard, int shards, int partitions, int writeQuorum, long leftoverMillis) {}
 
     /**
      * The state of the transfers to this shard.

@@ -4,11 +4,11 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.Reply;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,36 +23,36 @@ import org.jspecify.annotations.Nullable;
  * @param exceptions the standing of each node that is not {@link Standing#GOOD}: few, also in a large cluster
  * @param isClockOff whether this node's clock is too far from the others' to stamp writes (PROTOCOL rule 17)
  */
-public record ClusterView(StoreId self, RingState ring, Map<StoreId, Standing> exceptions, boolean isClockOff) {
+public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exceptions, boolean isClockOff) {
     public ClusterView {
         exceptions = Map.copyOf(exceptions);
     }
 
-    public static ClusterView of(StoreId self, RingState ring) {
+    public static ClusterView of(DiskId self, RingState ring) {
         return new ClusterView(self, ring, Map.of(), false);
     }
 
     /** A removed node is gone for ever, even if it still owns partitions until others have taken its place. */
-    public Standing standing(StoreId store) {
+    public Standing standing(DiskId store) {
         return ring.removed().contains(store) ? Standing.GONE : exceptions.getOrDefault(store, Standing.GOOD);
     }
 
-    public Liveness liveness(StoreId store) {
+    public Liveness liveness(DiskId store) {
         return store.equals(self) ? Liveness.ALIVE : standing(store).liveness();
     }
 
     /** Is the node likely to answer? Such nodes are asked first. */
-    public boolean isReachable(StoreId store) {
+    public boolean isReachable(DiskId store) {
         return store.equals(self) || standing(store).isReachable();
     }
 
     /** Can a put count on the node? Not if it is dead, removed, in doubt or full, or has left. A suspect is usable. */
-    public boolean isUsable(StoreId store) {
+    public boolean isUsable(DiskId store) {
         return (store.equals(self) ? disk(store).takesWrites() : standing(store).isUsable()) && isAdmitted(store);
     }
 
     /** Can a delete count on the node? Full disks still take deletes (PROTOCOL §5). */
-    public boolean isUsableForDeletes(StoreId store) {
+    public boolean isUsableForDeletes(DiskId store) {
         return (store.equals(self)
                         ? disk(store).takesDeletes()
                         : standing(store).isUsableForDeletes())
@@ -60,17 +60,17 @@ public record ClusterView(StoreId self, RingState ring, Map<StoreId, Standing> e
     }
 
     /** Does the disk have so much room that hints go to this node first (PROTOCOL §5)? */
-    public boolean hasAmpleRoom(StoreId store) {
+    public boolean hasAmpleRoom(DiskId store) {
         return disk(store) == DiskState.OK;
     }
 
     /** Does the node coordinate puts, by its disk state? If not, it answers NOT_ME (PROTOCOL rule 8). */
-    public boolean coordinatesPuts(StoreId store) {
+    public boolean coordinatesPuts(DiskId store) {
         return disk(store).compareTo(DiskState.SCARCE) < 0;
     }
 
     /** Is the node alive but much slower than its peers? Such nodes are asked last. */
-    public boolean isSlow(StoreId store) {
+    public boolean isSlow(DiskId store) {
         return standing(store).isSlow();
     }
 
@@ -78,21 +78,21 @@ public record ClusterView(StoreId self, RingState ring, Map<StoreId, Standing> e
      * Do the marks of slow nodes among {@code stores} count? Not if more than half are marked: there is no fast
      * majority to compare them with, and the few others would get all requests.
      */
-    public boolean slowMarksCount(Collection<StoreId> stores) {
+    public boolean slowMarksCount(Collection<DiskId> stores) {
         int slow = 0;
         if (!exceptions.isEmpty()) {
-            for (StoreId store : stores) {
+            for (DiskId store : stores) {
                 slow += isSlow(store) ? 1 : 0;
             }
         }
         return 2 * slow <= stores.size();
     }
 
-    public DiskState disk(StoreId store) {
+    public DiskState disk(DiskId store) {
         return standing(store).disk();
     }
 
-    private boolean isAdmitted(StoreId store) {
+    private boolean isAdmitted(DiskId store) {
         Member member = ring.members().get(store);
         return member != null
                 && member.state() != Member.State.LEFT
@@ -125,28 +125,28 @@ public record ClusterView(StoreId self, RingState ring, Map<StoreId, Standing> e
     }
 
     /** Returns the other nodes: first those in reach, the nearest first, then slow ones, then all others. */
-    public List<StoreId> othersByReach(List<StoreId> stores, ToIntFunction<StoreId> roundTripMillis) {
-        List<StoreId> order = new ArrayList<>(stores.size());
-        List<StoreId> slow = new ArrayList<>(0);
-        List<StoreId> outOfReach = new ArrayList<>(0);
+    public List<DiskId> othersByReach(List<DiskId> stores, ToIntFunction<DiskId> roundTripMillis) {
+        List<DiskId> order = new ArrayList<>(stores.size());
+        List<DiskId> slow = new ArrayList<>(0);
+        List<DiskId> outOfReach = new ArrayList<>(0);
         boolean slowMarksCount = slowMarksCount(stores);
-        for (StoreId store : stores) {
+        for (DiskId store : stores) {
             if (!store.equals(self)) {
                 boolean isSlow = slowMarksCount && isSlow(store);
                 (!isReachable(store) ? outOfReach : isSlow ? slow : order).add(store);
             }
         }
-        List<StoreId> all = NearestFirst.order(order, roundTripMillis);
+        List<DiskId> all = NearestFirst.order(order, roundTripMillis);
         all.addAll(slow);
         all.addAll(outOfReach);
         return all;
     }
 
-    public ClusterView with(StoreId store, Standing standing) {
+    public ClusterView with(DiskId store, Standing standing) {
         if (standing(store).equals(standing)) {
             return this;
         }
-        Map<StoreId, Standing> next = new HashMap<>(exceptions);
+        Map<DiskId, Standing> next = new HashMap<>(exceptions);
         if (standing.equals(Standing.GOOD)) {
             next.remove(store);
         } else {

@@ -1,6 +1,6 @@
 package dev.stator.node.view;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -17,17 +17,17 @@ final class NearestFirst {
 
     private NearestFirst() {}
 
-    static List<StoreId> order(List<StoreId> stores, ToIntFunction<StoreId> roundTripMillis) {
-        List<StoreId> order = new ArrayList<>(stores.size());
-        List<StoreId> rest = stores;
+    static List<DiskId> order(List<DiskId> stores, ToIntFunction<DiskId> roundTripMillis) {
+        List<DiskId> order = new ArrayList<>(stores.size());
+        List<DiskId> rest = stores;
         while (!rest.isEmpty()) {
             int nearest = Integer.MAX_VALUE;
-            for (StoreId store : rest) {
+            for (DiskId store : rest) {
                 nearest = Math.min(nearest, roundTripMillis.applyAsInt(store));
             }
             double limit = Math.max(NEAR_MILLIS, ALIKE * nearest);
-            List<StoreId> farther = new ArrayList<>(0);
-            for (StoreId store : rest) {
+            List<DiskId> farther = new ArrayList<>(0);
+            for (DiskId store : rest) {
                 (roundTripMillis.applyAsInt(store) <= limit ? order : farther).add(store);
             }
             rest = farther;

@@ -1,6 +1,6 @@
 package dev.stator.node.view;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  * @param drained the largest number that every present member reports as drained
  * @param behind some of the members that report no larger number, and so delay purges
  */
-public record SweepSeen(long adopted, long drained, List<StoreId> behind) {
+public record SweepSeen(long adopted, long drained, List<DiskId> behind) {
     public static final SweepSeen NONE = new SweepSeen(0, 0, List.of());
 
     public SweepSeen {

@@ -1,19 +1,19 @@
 package dev.stator.node.wire;
 
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.RingVersion;
 import dev.stator.node.message.Sweep;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.message.TableDigest;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 import java.util.Map;
 
@@ -109,32 +109,32 @@ final class GossipCodec {
         sink.int8(DISKS.indexOf(record.profile().disk()));
         sink.varint(record.ring().epoch()).int64(record.ring().hash());
         sink.varint(record.sweep().adopted()).varint(record.sweep().drained());
-        Groups groups = record.groups();
+        SyncedGroups groups = record.groups();
         sink.varint(groups.life().counter()).int64(groups.life().random());
         sink.varint(groups.atStart()).varint(groups.synced()).varint(groups.before());
     }
 
     private static MemberRecord readRecord(ByteSource source) {
-        StoreId store = Hello.readStore(source);
-        Life life = new Life(source.varint(), source.int64());
+        DiskId store = Hello.readStore(source);
+        Generation life = new Generation(source.varint(), source.int64());
         long refutation = source.varint();
         MemberRecord.State state = source.oneOf(STATES);
-        List<StoreId> accusers = source.list(Byte.MAX_VALUE, Hello::readStore);
+        List<DiskId> accusers = source.list(Byte.MAX_VALUE, Hello::readStore);
         Profile profile = new Profile(Hello.readEndpoint(source), source.oneOf(DISKS));
         RingVersion ring = new RingVersion(source.varint(), source.int64());
         Sweep sweep = new Sweep(source.varint(), source.varint());
         return new MemberRecord(store, life, refutation, state, accusers, profile, ring, sweep, readGroups(source));
     }
 
-    private static Groups readGroups(ByteSource source) {
-        Life life = new Life(source.varint(), source.int64());
+    private static SyncedGroups readGroups(ByteSource source) {
+        Generation life = new Generation(source.varint(), source.int64());
         long atStart = source.varint();
         long synced = source.varint();
         if (synced < atStart) {
             throw new MalformedBytesException(
                     "a node has synced " + synced + " groups, fewer than the first " + atStart);
         }
-        return new Groups(life, atStart, synced, source.varint());
+        return new SyncedGroups(life, atStart, synced, source.varint());
     }
 
     private static List<MemberRecord> readRecords(ByteSource source) {

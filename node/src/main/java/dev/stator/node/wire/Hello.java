@@ -1,12 +1,12 @@
 package dev.stator.node.wire;
 
-import dev.stator.node.message.Life;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 
 /**
  * The first frame of the dialling node: it names both stores. Addresses get reused, so a node accepts nothing from a
@@ -21,12 +21,12 @@ import dev.stator.ring.StoreId;
 record Hello(
         int protocol,
         String clusterId,
-        StoreId from,
-        StoreId to,
+        DiskId from,
+        DiskId to,
         long session,
         int shard,
         Endpoint endpoint,
-        SessionLives lives) {
+        SessionGenerations lives) {
     static final int PROTOCOL = 2;
 
     static final int CLUSTER_ID_MAX_BYTES = 256;
@@ -71,33 +71,33 @@ record Hello(
         return new Endpoint(source.text(HOST_MAX_BYTES), source.count(PORT_MAX), source.count(PORT_MAX));
     }
 
-    static void writeStore(StoreId store, ByteSink sink) {
+    static void writeStore(DiskId store, ByteSink sink) {
         sink.int64(store.high()).int64(store.low());
     }
 
-    static StoreId readStore(ByteSource source) {
-        return new StoreId(source.int64(), source.int64());
+    static DiskId readStore(ByteSource source) {
+        return new DiskId(source.int64(), source.int64());
     }
 
-    static void writeLives(SessionLives lives, ByteSink sink) {
+    static void writeLives(SessionGenerations lives, ByteSink sink) {
         writeLife(lives.own(), sink);
         writeLife(lives.others(), sink);
     }
 
-    static SessionLives readLives(ByteSource source) {
-        return new SessionLives(readLife(source), readLife(source));
+    static SessionGenerations readLives(ByteSource source) {
+        return new SessionGenerations(readLife(source), readLife(source));
     }
 
-    static void writeLife(Life life, ByteSink sink) {
+    static void writeLife(Generation life, ByteSink sink) {
         sink.varint(life.counter()).int64(life.random());
     }
 
     /** @throws MalformedBytesException for a negative boot counter */
-    static Life readLife(ByteSource source) {
+    static Generation readLife(ByteSource source) {
         long counter = source.varint();
         if (counter < 0) {
             throw new MalformedBytesException("a boot counter of " + Long.toUnsignedString(counter));
         }
-        return new Life(counter, source.int64());
+        return new Generation(counter, source.int64());
     }
 }

@@ -1,11 +1,11 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.kernel.GenerationControl;
 import dev.stator.node.kernel.Inbox;
-import dev.stator.node.kernel.LifeControl;
 import dev.stator.node.kernel.RingControl;
 import dev.stator.node.rollback.RollbackControl;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 import java.util.List;
@@ -25,12 +25,12 @@ record InboundContext(
         Inbox inbox,
         RingControl ring,
         RollbackControl rollback,
-        LifeControl lives,
+        GenerationControl lives,
         BiConsumer<Hello, SocketAddress> callers,
         Sessions sessions,
         Thread.UncaughtExceptionHandler bugs) {
 
-    Set<StoreId> removed() {
-        return ring.ring().<Set<StoreId>>map(RingState::removed).orElse(Set.of());
+    Set<DiskId> removed() {
+        return ring.ring().<Set<DiskId>>map(RingState::removed).orElse(Set.of());
     }
 }

@@ -2,7 +2,7 @@ package dev.stator.node.wire;
 
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
 import io.netty.buffer.ByteBuf;
@@ -153,8 +153,8 @@ final class InboundSession extends ByteToMessageDecoder {
         }
     }
 
-    private void pong(ChannelHandlerContext ctx, Hello from, SessionLives theirs) {
-        SessionLives own = node.lives().lives(from.from());
+    private void pong(ChannelHandlerContext ctx, Hello from, SessionGenerations theirs) {
+        SessionGenerations own = node.lives().lives(from.from());
         own.news(theirs).ifPresent(node.lives()::heardOfOwn);
         Optional<Refusal> refusal = Refusal.of(own, theirs);
         if (refusal.isPresent()) {
@@ -179,7 +179,7 @@ final class InboundSession extends ByteToMessageDecoder {
         }
         // the process may have been paused since the read, and the client of a forwarded write may have given up
         long sinceReadMillis = message instanceof Request.Forward ? wire.nowMillis() - readMillis : 0;
-        Message fresh = Freshness.after(ageMillis + sinceReadMillis, message);
+        Message fresh = RequestAge.after(ageMillis + sinceReadMillis, message);
         if (fresh == null) {
             wire.count(WireEvent.DROPPED_LATE);
         } else {
@@ -203,7 +203,7 @@ final class InboundSession extends ByteToMessageDecoder {
 
     private void greet(ChannelHandlerContext ctx, ByteSource body) {
         Hello hello;
-        SessionLives own;
+        SessionGenerations own;
         Optional<Refusal> refusal;
         try {
             hello = Hello.read(body);
@@ -262,7 +262,7 @@ final class InboundSession extends ByteToMessageDecoder {
     private void welcome(ChannelHandlerContext ctx, Hello hello) {
         node.sessions().opened(hello.from(), hello.shard(), ctx.channel());
         FrameWriter frame = new FrameWriter();
-        SessionLives lives = node.lives().lives(hello.from());
+        SessionGenerations lives = node.lives().lives(hello.from());
         new Welcome(wire.self().id(), hello.session(), lives, MessageCodec.LEVEL, SILENCE_MILLIS_MAX)
                 .write(frame.begin(Frames.WELCOME, wire.nowMillis()));
         closeAfterSilence(ctx, SILENCE_MILLIS_MAX);

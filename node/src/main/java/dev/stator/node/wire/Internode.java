@@ -1,17 +1,17 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.kernel.GenerationControl;
 import dev.stator.node.kernel.Inbox;
-import dev.stator.node.kernel.LifeControl;
 import dev.stator.node.kernel.RingControl;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Reply;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Network;
 import dev.stator.node.rollback.RollbackControl;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
@@ -55,7 +55,7 @@ public final class Internode implements AutoCloseable {
     private final Names names = new Names();
     private final List<PeerConnections> shards;
     private final Sessions sessions = new Sessions();
-    private final Map<StoreId, Caller> callers = new ConcurrentHashMap<>();
+    private final Map<DiskId, Caller> callers = new ConcurrentHashMap<>();
 
     private volatile Optional<InboundContext> node = Optional.empty(); // from the start on
     private volatile @Nullable Channel server;
@@ -67,7 +67,7 @@ public final class Internode implements AutoCloseable {
      * @param bugs receives exceptions that the kernel throws at a message
      */
     public Internode(
-            LocalStore self,
+            LocalNode self,
             WireSettings settings,
             Transport transport,
             EventLoopGroup group,
@@ -110,7 +110,7 @@ public final class Internode implements AutoCloseable {
             Inbox to,
             RingControl ringControl,
             RollbackControl rollback,
-            LifeControl lifeControl) {
+            GenerationControl lifeControl) {
         List<EventLoop> loops = shards.stream().map(PeerConnections::loop).toList();
         InboundContext started =
                 new InboundContext(loops, to, ringControl, rollback, lifeControl, this::called, sessions, bugs);
@@ -133,11 +133,11 @@ public final class Internode implements AutoCloseable {
      * Others are dialled when there is something for them.
      */
     public void ringChanged(RingState newRing) {
-        Set<StoreId> neighbours = newRing.neighboursOf(wire.self().id());
+        Set<DiskId> neighbours = newRing.neighboursOf(wire.self().id());
         shards.get(0).loop().execute(() -> shards.get(0).neighbours(neighbours));
     }
 
-    void lost(StoreId store) {
+    void lost(DiskId store) {
         onEachShard(shard -> shard.check(store));
     }
 
@@ -162,29 +162,29 @@ public final class Internode implements AutoCloseable {
         return clientTls.get();
     }
 
-    Optional<Endpoint> endpointOf(StoreId store) {
+    Optional<Endpoint> endpointOf(DiskId store) {
         return node.flatMap(started -> started.ring().endpointOf(store))
                 .or(() -> Optional.ofNullable(callers.get(store)).map(Caller::endpoint));
     }
 
     /** The address that a store last called from, which may be newer than the one in DNS. */
-    Optional<InetAddress> heardAt(StoreId store) {
+    Optional<InetAddress> heardAt(DiskId store) {
         return Optional.ofNullable(callers.get(store)).flatMap(Caller::address);
     }
 
-    void reachable(StoreId store, boolean reachable) {
+    void reachable(DiskId store, boolean reachable) {
         node.ifPresent(started -> started.inbox().reachable(store, reachable));
     }
 
-    void refused(StoreId store, Reply refusal) {
+    void refused(DiskId store, Reply refusal) {
         node.ifPresent(started -> started.inbox().receive(store, refusal));
     }
 
-    SessionLives lives(StoreId other) {
-        return node.map(started -> started.lives().lives(other)).orElse(SessionLives.NONE);
+    SessionGenerations lives(DiskId other) {
+        return node.map(started -> started.lives().lives(other)).orElse(SessionGenerations.NONE);
     }
 
-    void heardOfOwn(Life later) {
+    void heardOfOwn(Generation later) {
         node.ifPresent(started -> started.lives().heardOfOwn(later));
     }
 

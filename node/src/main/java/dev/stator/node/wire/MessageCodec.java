@@ -4,6 +4,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Gossip;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.PartitionRequest;
@@ -11,7 +12,6 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
@@ -96,11 +96,11 @@ public final class MessageCodec {
             Map.entry(RingMessage.Announce.class, ANNOUNCE),
             Map.entry(RingMessage.Pull.class, PULL),
             Map.entry(RingMessage.Push.class, PUSH),
-            Map.entry(TreeRequest.CompareLeaves.class, COMPARE_LEAVES),
-            Map.entry(TreeRequest.CompareParts.class, COMPARE_PARTS),
-            Map.entry(TreeRequest.CompareKeys.class, COMPARE_KEYS),
-            Map.entry(TreeRequest.CompareTombstones.class, COMPARE_TOMBSTONES),
-            Map.entry(TreeRequest.ComparePast.class, COMPARE_PAST),
+            Map.entry(MerkleRequest.CompareLeaves.class, COMPARE_LEAVES),
+            Map.entry(MerkleRequest.CompareParts.class, COMPARE_PARTS),
+            Map.entry(MerkleRequest.CompareKeys.class, COMPARE_KEYS),
+            Map.entry(MerkleRequest.CompareTombstones.class, COMPARE_TOMBSTONES),
+            Map.entry(MerkleRequest.ComparePast.class, COMPARE_PAST),
             Map.entry(PageRequest.class, PAGE_REQUEST),
             Map.entry(KeysRequest.class, KEYS_REQUEST));
 
@@ -126,7 +126,7 @@ public final class MessageCodec {
     private MessageCodec() {}
 
     static int typeOf(Message message) {
-        if (message instanceof TreeRequest.CompareTombstones tombstones && tombstones.linkSet() != 0) {
+        if (message instanceof MerkleRequest.CompareTombstones tombstones && tombstones.linkSet() != 0) {
             return LINKED_TOMBSTONES;
         } else if (hasArc(message)) {
             return KEYS_OF_ARC;
@@ -145,7 +145,7 @@ public final class MessageCodec {
         if (message instanceof Request.ReadHint || message instanceof KeysRequest keys && keys.isForHints()) {
             return 4;
         }
-        if (message instanceof TreeRequest.CompareParts || hasArc(message)) {
+        if (message instanceof MerkleRequest.CompareParts || hasArc(message)) {
             return 3;
         }
         if (message instanceof Request.Confirm || message instanceof Request.Forward forward && hasWaited(forward)) {
@@ -155,7 +155,7 @@ public final class MessageCodec {
     }
 
     private static boolean hasArc(Message message) {
-        return message instanceof TreeRequest.CompareKeys keys && keys.arc().isPresent();
+        return message instanceof MerkleRequest.CompareKeys keys && keys.arc().isPresent();
     }
 
     /** A short wait at the sender is left out, so that older releases read the usual forwarded write. */
@@ -224,10 +224,10 @@ public final class MessageCodec {
         sink.int64(question.id().bits());
         sink.varint(question.fence().epoch()).varint(question.fence().placementVersion());
         sink.varint(question.partition());
-        if (question instanceof TreeRequest tree) {
-            TreeCodec.writeRequest(tree, sink);
+        if (question instanceof MerkleRequest tree) {
+            MerkleCodec.writeRequest(tree, sink);
         } else if (question instanceof PageRequest page) {
-            TreeCodec.writeKey(page.after(), sink);
+            MerkleCodec.writeKey(page.after(), sink);
         } else if (question instanceof KeysRequest keys) {
             PageCodec.writeRequest(keys, sink);
         }
@@ -244,15 +244,15 @@ public final class MessageCodec {
         } else if (reply instanceof Reply.Outcome outcome) {
             ClientWriteCodec.writeOutcome(outcome.outcome(), sink);
         } else if (reply instanceof Reply.Leaves leaves) {
-            TreeCodec.writeLeaves(leaves.sums(), sink);
+            MerkleCodec.writeLeaves(leaves.sums(), sink);
         } else if (reply instanceof Reply.Differences differences) {
-            TreeCodec.writeKeys(differences.keys(), TreeCodec.writeKey(differences.upTo(), sink));
+            MerkleCodec.writeKeys(differences.keys(), MerkleCodec.writeKey(differences.upTo(), sink));
         } else if (reply instanceof Reply.Objections objections) {
-            TreeCodec.writeKeys(objections.keys(), sink.varint(objections.sweep()));
+            MerkleCodec.writeKeys(objections.keys(), sink.varint(objections.sweep()));
         } else if (reply instanceof Reply.Page page) {
             PageCodec.writeRecords(page.records(), sink.flag(page.isLast()));
         } else if (reply instanceof Reply.Keys keys) {
-            PageCodec.writeRecords(keys.records(), TreeCodec.writeKey(keys.upTo(), sink));
+            PageCodec.writeRecords(keys.records(), MerkleCodec.writeKey(keys.upTo(), sink));
         }
     }
 
@@ -274,22 +274,23 @@ public final class MessageCodec {
     private static Message readRequest(int type, ByteSource source) {
         RequestId id = readId(source);
         if (type == HINTED_KEYS_REQUEST) {
-            return PageCodec.readKeysRequest(id, readFence(source), TreeCodec.readPartition(source), source)
+            return PageCodec.readKeysRequest(id, readFence(source), MerkleCodec.readPartition(source), source)
                     .forHints();
         }
         if (type >= LINKED_TOMBSTONES && type <= KEYS_OF_ARC) {
             Fence fence = readFence(source);
-            int partition = TreeCodec.readPartition(source);
+            int partition = MerkleCodec.readPartition(source);
             return switch (type) {
-                case COMPARE_LEAVES -> new TreeRequest.CompareLeaves(id, fence, partition, TreeCodec.readSum(source));
+                case COMPARE_LEAVES ->
+                    new MerkleRequest.CompareLeaves(id, fence, partition, MerkleCodec.readSum(source));
                 case COMPARE_PARTS ->
-                    new TreeRequest.CompareParts(id, fence, partition, TreeCodec.readArc(source), source.flag());
+                    new MerkleRequest.CompareParts(id, fence, partition, MerkleCodec.readArc(source), source.flag());
                 case COMPARE_KEYS, KEYS_OF_ARC ->
-                    TreeCodec.readCompareKeys(id, fence, partition, type == KEYS_OF_ARC, source);
+                    MerkleCodec.readCompareKeys(id, fence, partition, type == KEYS_OF_ARC, source);
                 case COMPARE_TOMBSTONES, LINKED_TOMBSTONES ->
-                    TreeCodec.readCompareTombstones(id, fence, partition, type == LINKED_TOMBSTONES, source);
-                case COMPARE_PAST -> TreeCodec.readComparePast(id, fence, partition, source);
-                case PAGE_REQUEST -> new PageRequest(id, fence, partition, TreeCodec.readOptionalKey(source));
+                    MerkleCodec.readCompareTombstones(id, fence, partition, type == LINKED_TOMBSTONES, source);
+                case COMPARE_PAST -> MerkleCodec.readComparePast(id, fence, partition, source);
+                case PAGE_REQUEST -> new PageRequest(id, fence, partition, MerkleCodec.readOptionalKey(source));
                 default -> PageCodec.readKeysRequest(id, fence, partition, source);
             };
         }
@@ -346,9 +347,9 @@ public final class MessageCodec {
             case NEED_WHOLE -> new Reply.NeedWhole(id);
             case REFUSED -> new Reply.Refused(id, source.oneOf(REASONS), readEpoch(source));
             case NOT_ME -> new Reply.NotMe(id, source.oneOf(REASONS), readEpoch(source));
-            case LEAVES -> new Reply.Leaves(id, TreeCodec.readLeaves(source));
-            case DIFFERENCES -> TreeCodec.readDifferences(id, source);
-            case OBJECTIONS -> new Reply.Objections(id, source.varint(), TreeCodec.readObjected(source));
+            case LEAVES -> new Reply.Leaves(id, MerkleCodec.readLeaves(source));
+            case DIFFERENCES -> MerkleCodec.readDifferences(id, source);
+            case OBJECTIONS -> new Reply.Objections(id, source.varint(), MerkleCodec.readObjected(source));
             case PAGE -> PageCodec.readPage(id, source);
             case KEYS -> PageCodec.readKeys(id, source);
             case OUTCOME -> new Reply.Outcome(id, ClientWriteCodec.readOutcome(source));

@@ -1,7 +1,7 @@
 package dev.stator.node.wire;
 
 import dev.stator.node.message.Message;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
 import io.netty.bootstrap.Bootstrap;
@@ -211,8 +211,8 @@ final class OutboundSession extends ByteToMessageDecoder {
      * Whether the called store is in the latest life that this node knows. If not, closes the connection; the store
      * learns of its later life from the hello or the pings of this node.
      */
-    private boolean isLatestLife(ChannelHandlerContext ctx, SessionLives theirs) {
-        SessionLives own = internode.lives(hello.to());
+    private boolean isLatestLife(ChannelHandlerContext ctx, SessionGenerations theirs) {
+        SessionGenerations own = internode.lives(hello.to());
         own.news(theirs).ifPresent(internode::heardOfOwn);
         Optional<Refusal> refusal = Refusal.of(own, theirs);
         refusal.ifPresent(why -> {

@@ -17,8 +17,8 @@ public final class PageCodec {
 
     static void writeRequest(KeysRequest request, ByteSink sink) {
         sink.varint(request.count());
-        TreeCodec.writeKey(request.after(), sink);
-        TreeCodec.writeKey(request.prefix(), sink);
+        MerkleCodec.writeKey(request.after(), sink);
+        MerkleCodec.writeKey(request.prefix(), sink);
         sink.varint(request.recordsMax()).flag(request.withValues());
     }
 
@@ -27,9 +27,9 @@ public final class PageCodec {
                 id,
                 fence,
                 partition,
-                TreeCodec.readPartition(source),
-                TreeCodec.readOptionalKey(source),
-                TreeCodec.readOptionalKey(source),
+                MerkleCodec.readPartition(source),
+                MerkleCodec.readOptionalKey(source),
+                MerkleCodec.readOptionalKey(source),
                 source.count(Reply.Page.RECORDS_MAX),
                 source.flag());
     }
@@ -47,7 +47,7 @@ public final class PageCodec {
     }
 
     static Reply.Keys readKeys(RequestId id, ByteSource source) {
-        Optional<Key> upTo = TreeCodec.readOptionalKey(source);
+        Optional<Key> upTo = MerkleCodec.readOptionalKey(source);
         return new Reply.Keys(id, readRecords(source), upTo);
     }
 

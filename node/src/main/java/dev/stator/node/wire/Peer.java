@@ -7,8 +7,8 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ final class Peer implements DialTurns.Dialler {
         WAITING
     }
 
-    private final StoreId id;
+    private final DiskId id;
     private final PeerConnections connections;
     private final Internode internode;
     private final WireContext wire;
@@ -77,7 +77,7 @@ final class Peer implements DialTurns.Dialler {
     private long usedMillis;
     private int roundTripMillis; // the shortest one of the latest connection that answered a ping
 
-    Peer(StoreId id, PeerConnections connections, Internode internode) {
+    Peer(DiskId id, PeerConnections connections, Internode internode) {
         this.id = id;
         this.connections = connections;
         this.internode = internode;
@@ -261,7 +261,7 @@ final class Peer implements DialTurns.Dialler {
     }
 
     private void connect(InetSocketAddress address) {
-        LocalStore self = wire.self();
+        LocalNode self = wire.self();
         Hello hello = new Hello(
                 Hello.PROTOCOL,
                 self.clusterId(),

@@ -3,7 +3,7 @@ package dev.stator.node.wire;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Request;
 import dev.stator.node.port.Network;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -34,7 +34,7 @@ final class PeerConnections implements Network {
     private final Bootstrap bootstrap;
     private final DialTurns turns;
     private final FrameWriter frames = new FrameWriter();
-    private final Map<StoreId, Peer> peers = new HashMap<>();
+    private final Map<DiskId, Peer> peers = new HashMap<>();
     private final Runnable flushAll = this::flushAll;
     private List<Peer> toFlush = new ArrayList<>();
     private List<Peer> flushing = new ArrayList<>();
@@ -59,7 +59,7 @@ final class PeerConnections implements Network {
     }
 
     @Override
-    public void send(StoreId to, Message message) {
+    public void send(DiskId to, Message message) {
         if (!isClosed) {
             hasSentRequest |= message instanceof Request;
             Peer peer = peer(to);
@@ -68,7 +68,7 @@ final class PeerConnections implements Network {
     }
 
     @Override
-    public int roundTripMillis(StoreId to) {
+    public int roundTripMillis(DiskId to) {
         Peer peer = peers.get(to);
         return peer == null ? 0 : peer.roundTripMillis();
     }
@@ -85,15 +85,15 @@ final class PeerConnections implements Network {
         }
     }
 
-    private Peer peer(StoreId store) {
+    private Peer peer(DiskId store) {
         return peers.computeIfAbsent(store, unknown -> new Peer(store, this, internode));
     }
 
     /** Connects to these stores, stays connected, and reports to the node which of them can be reached. */
-    void neighbours(Set<StoreId> stores) {
+    void neighbours(Set<DiskId> stores) {
         if (!isClosed) {
             stores.forEach(this::peer);
-            List<StoreId> all = new ArrayList<>(peers.keySet());
+            List<DiskId> all = new ArrayList<>(peers.keySet());
             Collections.shuffle(all); // or all nodes would dial the same one first
             all.forEach(store -> peer(store).setNeighbour(stores.contains(store)));
         }
@@ -101,7 +101,7 @@ final class PeerConnections implements Network {
 
     /** Only the first shard dials for this, since it reports for all. */
     @Override
-    public void check(StoreId store) {
+    public void check(DiskId store) {
         Peer peer = shard == 0 && !isClosed ? peer(store) : peers.get(store);
         if (peer != null && (shard == 0 || peer.isOpen())) {
             attempt(peer, peer::check);
@@ -109,7 +109,7 @@ final class PeerConnections implements Network {
     }
 
     /** The store has called this node, so it is alive: ends the wait for the next dial. */
-    void heardFrom(StoreId store) {
+    void heardFrom(DiskId store) {
         Peer peer = peers.get(store);
         if (peer != null) {
             attempt(peer, peer::wakeUp);

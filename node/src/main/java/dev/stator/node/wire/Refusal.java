@@ -1,10 +1,10 @@
 package dev.stator.node.wire;
 
-import dev.stator.node.message.Life;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,9 +13,9 @@ import java.util.Set;
  * Why a node refused a handshake or ended a session.
  *
  * @param detail for people
- * @param later with {@link Reason#LIFE}, the later life of the refused store; otherwise {@link Life#UNKNOWN}
+ * @param later with {@link Reason#LIFE}, the later life of the refused store; otherwise {@link Generation#UNKNOWN}
  */
-record Refusal(Reason reason, String detail, Life later) {
+record Refusal(Reason reason, String detail, Generation later) {
     enum Reason {
         PROTOCOL(WireEvent.REFUSED_PROTOCOL),
         CLUSTER(WireEvent.REFUSED_CLUSTER),
@@ -42,7 +42,7 @@ record Refusal(Reason reason, String detail, Life later) {
     private static final int DETAIL_MAX_BYTES = 1024;
 
     Refusal(Reason reason, String detail) {
-        this(reason, detail, Life.UNKNOWN);
+        this(reason, detail, Generation.UNKNOWN);
     }
 
     /**
@@ -51,7 +51,7 @@ record Refusal(Reason reason, String detail, Life later) {
      * @param removed the stores that the ring has removed
      * @param lives the lives of both stores, as {@code self} knows them
      */
-    static Optional<Refusal> of(Hello hello, LocalStore self, Set<StoreId> removed, SessionLives lives) {
+    static Optional<Refusal> of(Hello hello, LocalNode self, Set<DiskId> removed, SessionGenerations lives) {
         if (!hello.clusterId().equals(self.clusterId())) {
             return Optional.of(
                     new Refusal(Reason.CLUSTER, "this is cluster " + self.clusterId() + ", not " + hello.clusterId()));
@@ -73,7 +73,7 @@ record Refusal(Reason reason, String detail, Life later) {
     }
 
     /** Why a store that knows {@code lives} refuses one that knows {@code theirs}; empty when it accepts. */
-    static Optional<Refusal> of(SessionLives lives, SessionLives theirs) {
+    static Optional<Refusal> of(SessionGenerations lives, SessionGenerations theirs) {
         return lives.refusal(theirs)
                 .map(later -> new Refusal(
                         Reason.LIFE, "generation " + theirs.own() + " is superseded by generation " + later, later));
@@ -89,7 +89,7 @@ record Refusal(Reason reason, String detail, Life later) {
     static Refusal read(ByteSource source) {
         Reason reason = source.oneOf(REASONS);
         String detail = source.text(DETAIL_MAX_BYTES);
-        Life later = reason == Reason.LIFE ? Hello.readLife(source) : Life.UNKNOWN;
+        Generation later = reason == Reason.LIFE ? Hello.readLife(source) : Generation.UNKNOWN;
         source.finish();
         return new Refusal(reason, detail, later);
     }

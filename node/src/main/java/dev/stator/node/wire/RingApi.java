@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.node.kernel.RingControl;
 import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.rollback.RollbackControl;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
 import dev.stator.ring.RingStateCodec;
-import dev.stator.ring.StoreId;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -43,11 +43,11 @@ final class RingApi extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final String PROBLEM = "application/problem+json";
 
     private final boolean isOperator;
-    private final LocalStore self;
+    private final LocalNode self;
     private final InboundContext node;
 
     /** @param isOperator whether the caller has the operator's certificate of this cluster; other callers get 403 */
-    RingApi(boolean isOperator, LocalStore self, InboundContext node) {
+    RingApi(boolean isOperator, LocalNode self, InboundContext node) {
         this.isOperator = isOperator;
         this.self = self;
         this.node = node;
@@ -142,9 +142,9 @@ final class RingApi extends SimpleChannelInboundHandler<FullHttpRequest> {
             notAllowed(ctx, "PUT", method);
             return;
         }
-        StoreId store;
+        DiskId store;
         try {
-            store = StoreId.parse(new String(body, StandardCharsets.US_ASCII).strip());
+            store = DiskId.parse(new String(body, StandardCharsets.US_ASCII).strip());
         } catch (IllegalArgumentException e) {
             refuse(ctx, HttpResponseStatus.BAD_REQUEST, "the body must be this node's disk ID");
             return;

@@ -1,18 +1,18 @@
 package dev.stator.node.wire;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import io.netty.channel.Channel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The inbound connections, one per shard of each other store: a new one replaces the old one. Any thread. */
 final class Sessions {
-    private record Caller(StoreId store, int shard) {}
+    private record Caller(DiskId store, int shard) {}
 
     private final Map<Caller, Channel> open = new ConcurrentHashMap<>();
 
     /** Registers a connection and closes the previous one of the same shard. */
-    void opened(StoreId store, int shard, Channel channel) {
+    void opened(DiskId store, int shard, Channel channel) {
         Channel before = open.put(new Caller(store, shard), channel);
         if (before != null && before != channel) {
             before.close();
@@ -23,7 +23,7 @@ final class Sessions {
         open.values().forEach(Channel::close);
     }
 
-    void closed(StoreId store, int shard, Channel channel) {
+    void closed(DiskId store, int shard, Channel channel) {
         open.remove(new Caller(store, shard), channel);
     }
 }

@@ -1,9 +1,9 @@
 package dev.stator.node.wire;
 
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 
 /**
  * The answer of a node that accepts a {@link Hello}. A later release may append fields; those that an earlier one does
@@ -12,7 +12,7 @@ import dev.stator.ring.StoreId;
  * @param level the {@link MessageCodec#LEVEL} of the called node
  * @param silenceMillisMax how long the called node keeps a connection on which nothing arrives
  */
-record Welcome(StoreId store, long session, SessionLives lives, int level, int silenceMillisMax) {
+record Welcome(DiskId store, long session, SessionGenerations lives, int level, int silenceMillisMax) {
     void write(ByteSink sink) {
         Hello.writeStore(store, sink);
         Hello.writeLives(lives, sink.int64(session));

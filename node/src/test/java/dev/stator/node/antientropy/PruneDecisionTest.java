@@ -9,8 +9,8 @@ import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when a node may forget known dots (PROTOCOL rule 16). The horizon is 1000, and three actors may be known. */
 class PruneDecisionTest {
-    private static final Placement PLACEMENT = Placement.stable(3, List.of(new StoreId(0, 1)));
+    private static final Placement PLACEMENT = Placement.stable(3, List.of(new DiskId(0, 1)));
 
     @ParameterizedTest
     @CsvSource({

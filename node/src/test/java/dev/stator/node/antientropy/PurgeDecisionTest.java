@@ -11,8 +11,8 @@ import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.TtlParameter;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class PurgeDecisionTest {
     private static final Actor ACTOR = new Actor(1, 1);
-    private static final StoreId STORE = new StoreId(0, 1);
+    private static final DiskId STORE = new DiskId(0, 1);
     private static final AgeLimits LIMITS = new AgeLimits(1_000, 5_000);
 
     /**
@@ -64,7 +64,7 @@ class PurgeDecisionTest {
                 List.of(STORE),
                 phase == Placement.Phase.STABLE
                         ? Optional.empty()
-                        : Optional.of(new Placement.Move(STORE, new StoreId(0, 2))));
+                        : Optional.of(new Placement.Move(STORE, new DiskId(0, 2))));
 
         assertThat(PurgeDecision.of(new StoredRecord(state(live), null, mark), placement, LIMITS, drained))
                 .isEqualTo(expected);

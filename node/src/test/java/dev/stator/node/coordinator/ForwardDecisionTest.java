@@ -7,7 +7,7 @@ import dev.stator.node.coordinator.ForwardDecision.Target;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class ForwardDecisionTest {
     }
 
     private static Target target(String name) {
-        return new Target(new StoreId(0, name.charAt(0)), false);
+        return new Target(new DiskId(0, name.charAt(0)), false);
     }
 
     private static Reply reply(Object answer) {

@@ -8,15 +8,15 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class GetDecisionTest {
     private static final AgeLimits NOTHING_IS_OLD = new AgeLimits(0, 0);
-    private static final StoreId ONE = new StoreId(0, 1);
-    private static final StoreId TWO = new StoreId(0, 2);
-    private static final StoreId THREE = new StoreId(0, 3);
+    private static final DiskId ONE = new DiskId(0, 1);
+    private static final DiskId TWO = new DiskId(0, 2);
+    private static final DiskId THREE = new DiskId(0, 3);
     private static final KeyState OLD = after(KeyState.EMPTY, "old", 1);
     private static final KeyState NEW = after(OLD, "new", 2);
 

@@ -9,14 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PeerPacesTest {
-    private static final StoreId A = new StoreId(0, 1);
-    private static final StoreId B = new StoreId(0, 2);
-    private static final StoreId C = new StoreId(0, 3);
+    private static final DiskId A = new DiskId(0, 1);
+    private static final DiskId B = new DiskId(0, 2);
+    private static final DiskId C = new DiskId(0, 3);
 
     private final PeerPaces paces = new PeerPaces();
     private long nowMillis;
@@ -26,11 +26,11 @@ class PeerPacesTest {
     }
 
     /** Sends requests that take this long. Returns true if the peer became slow by one of them. */
-    private boolean ask(StoreId peer, Calls.Ask kind, double millis, int times) {
+    private boolean ask(DiskId peer, Calls.Ask kind, double millis, int times) {
         return ask(peer, kind, millis, times, ANSWERED);
     }
 
-    private boolean ask(StoreId peer, Calls.Ask kind, double millis, int times, Calls.Ending ending) {
+    private boolean ask(DiskId peer, Calls.Ask kind, double millis, int times, Calls.Ending ending) {
         boolean became = false;
         for (int i = 0; i < times; i++) {
             nowMillis++;

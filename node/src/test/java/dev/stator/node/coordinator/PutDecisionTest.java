@@ -2,8 +2,8 @@ package dev.stator.node.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,23 +11,23 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PutDecisionTest {
-    private static final StoreId ONE = new StoreId(0, 1);
-    private static final StoreId TWO = new StoreId(0, 2);
-    private static final StoreId X = new StoreId(0, 24);
-    private static final StoreId Y = new StoreId(0, 25);
+    private static final DiskId ONE = new DiskId(0, 1);
+    private static final DiskId TWO = new DiskId(0, 2);
+    private static final DiskId X = new DiskId(0, 24);
+    private static final DiskId Y = new DiskId(0, 25);
 
     @Test
     void acksCountOwnersOnceAndOtherNodesNever() {
         for (int factor = 1; factor <= 5; factor++) {
-            List<StoreId> owners = stores(factor);
+            List<DiskId> owners = stores(factor);
             for (int required = 1; required <= factor; required++) {
                 for (int acks = 0; acks < 1 << (factor + 1); acks++) {
                     PutDecision decision = new PutDecision(required, false, Placement.stable(1, owners), Set.of());
                     int ownersAcked = 0;
                     for (int store = 0; store <= factor; store++) { // the last store owns nothing
                         if ((acks >> store & 1) == 1) {
-                            decision.add(new StoreId(1, store));
-                            decision.add(new StoreId(1, store));
+                            decision.add(new DiskId(1, store));
+                            decision.add(new DiskId(1, store));
                             ownersAcked += store < factor ? 1 : 0;
                         }
                     }
@@ -92,22 +92,22 @@ class PutDecisionTest {
         return decision;
     }
 
-    private static boolean joint(StoreId... acked) {
+    private static boolean joint(DiskId... acked) {
         PutDecision decision = new PutDecision(
                 2,
                 true,
                 new Placement(7, Placement.Phase.JOINT, List.of(ONE, TWO, X), Optional.of(new Placement.Move(X, Y))),
                 Set.of());
-        for (StoreId store : acked) {
+        for (DiskId store : acked) {
             decision.add(store);
         }
         return decision.isEnough(true);
     }
 
-    private static List<StoreId> stores(int count) {
-        List<StoreId> stores = new ArrayList<>();
+    private static List<DiskId> stores(int count) {
+        List<DiskId> stores = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            stores.add(new StoreId(1, i));
+            stores.add(new DiskId(1, i));
         }
         return stores;
     }

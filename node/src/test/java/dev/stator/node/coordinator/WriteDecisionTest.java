@@ -86,7 +86,7 @@ class WriteDecisionTest {
     }
 
     private static WriteDecision decided(ClientWrite write, KeyState own) {
-        return WriteDecision.of(write, own, true, new AskDecision(0), 2, 0, LIMITS);
+        return WriteDecision.of(write, own, true, new ReadBeforeWriteDecision(0), 2, 0, LIMITS);
     }
 
     private static ClientWrite put(int number, CausalContext context) {

@@ -9,7 +9,7 @@ import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.ReadOutcome;
@@ -17,8 +17,8 @@ import dev.stator.node.message.RingVersion;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -58,7 +58,8 @@ class AdminServerTest {
 
     private final ScriptedGateway gateway = new ScriptedGateway();
     private AdminServer server;
-    private volatile NodeStatus status = status(List.of(), Optional.of(ClusterView.of(Doors.SELF, Doors.ring())));
+    private volatile NodeStatus status =
+            status(List.of(), Optional.of(ClusterView.of(TestServers.SELF, TestServers.ring())));
 
     @BeforeEach
     void open() throws Exception {
@@ -69,7 +70,8 @@ class AdminServerTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 () -> status,
                 gateway,
-                new StoreDescription("cart", Doors.settings(), Doors.MAX_VALUE_BYTES, 100, "1.2.3", List::of),
+                new StoreDescription(
+                        "cart", TestServers.settings(), TestServers.MAX_VALUE_BYTES, 100, "1.2.3", List::of),
                 registry,
                 data,
                 telemetry,
@@ -85,13 +87,13 @@ class AdminServerTest {
     private static NodeStatus status(List<String> notReadyBecause, Optional<ClusterView> view) {
         return new NodeStatus(
                 "a",
-                Doors.SELF,
-                Doors.CLUSTER,
+                TestServers.SELF,
+                TestServers.CLUSTER,
                 0xabc,
                 notReadyBecause.isEmpty(),
                 notReadyBecause,
                 view,
-                List.of(new HintedFor(new StoreId(0, 7), 3, 1, 4096, 65_000)),
+                List.of(new HintedFor(new DiskId(0, 7), 3, 1, 4096, 65_000)),
                 12,
                 List.of(new MemberSeen(heard(), OptionalLong.of(60_000))),
                 TransferReport.NONE,
@@ -103,7 +105,7 @@ class AdminServerTest {
 
     private static MemberRecord heard() {
         Profile profile = new Profile(new Endpoint("a.cart", 8443, 7000), DiskState.OK);
-        return MemberRecord.born(Doors.SELF, new Life(3, 1), profile, new RingVersion(5, 5));
+        return MemberRecord.born(TestServers.SELF, new Generation(3, 1), profile, new RingVersion(5, 5));
     }
 
     @Test
@@ -131,14 +133,14 @@ class AdminServerTest {
         JsonNode json = new ObjectMapper().readTree(answer.body());
         assertThat(json.get("name").asText()).isEqualTo("a");
         assertThat(json.get("version").asText()).isEqualTo("1.2.3");
-        assertThat(json.get("storeId").asText()).isEqualTo(Doors.SELF.toString());
-        assertThat(json.get("clusterId").asText()).isEqualTo(Doors.CLUSTER);
+        assertThat(json.get("storeId").asText()).isEqualTo(TestServers.SELF.toString());
+        assertThat(json.get("clusterId").asText()).isEqualTo(TestServers.CLUSTER);
         assertThat(json.get("incarnation").asText()).isEqualTo("0000000000000abc");
         assertThat(json.get("ready").asBoolean()).isTrue();
         assertThat(json.get("epoch").asLong()).isEqualTo(7);
         assertThat(json.get("owned").asInt()).isEqualTo(4);
         assertThat(json.get("members")).hasSize(2);
-        JsonNode kept = json.at("/hints/" + new StoreId(0, 7));
+        JsonNode kept = json.at("/hints/" + new DiskId(0, 7));
         assertThat(json.get("treePairsDue").asInt()).isEqualTo(12);
         assertThat(kept.get("count").asInt()).isEqualTo(3);
         assertThat(kept.get("bytes").asInt()).isEqualTo(4096);

@@ -302,7 +302,7 @@ class BatchTest extends BothVersions {
 
     @Test
     void valueAboveTheLimitFailsAlone() throws Exception {
-        String large = Base64.getEncoder().encodeToString(new byte[Doors.MAX_VALUE_BYTES + 1]);
+        String large = Base64.getEncoder().encodeToString(new byte[TestServers.MAX_VALUE_BYTES + 1]);
 
         JsonNode results = results(batch("{'op':'put','key':'a','value':'" + large + "'}", PUT));
 

@@ -23,14 +23,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(HttpClient.Version.class)
 abstract class BothVersions {
     @AutoClose
-    static Doors doors;
+    static TestServers doors;
 
     @Parameter
     HttpClient.Version version = HttpClient.Version.HTTP_1_1;
 
     @BeforeAll
     static void open(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory);
+        doors = TestServers.open(directory);
     }
 
     @BeforeEach

@@ -34,11 +34,11 @@ class ClientGoneTest {
     private static final int LONG = 200_000;
 
     @AutoClose
-    private Doors doors;
+    private TestServers doors;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory);
+        doors = TestServers.open(directory);
     }
 
     @ParameterizedTest

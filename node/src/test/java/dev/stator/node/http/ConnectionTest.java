@@ -20,13 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConnectionTest {
     private static final String HOST = "Host: cart\r\n";
-    private static final int LIMIT = Doors.MAX_VALUE_BYTES;
+    private static final int LIMIT = TestServers.MAX_VALUE_BYTES;
 
-    private final Doors doors;
+    private final TestServers doors;
     private RawConnection connection;
 
     ConnectionTest(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory);
+        doors = TestServers.open(directory);
         connection = doors.connect();
     }
 
@@ -293,7 +293,7 @@ class ConnectionTest {
 
     @Test
     void tooLargeRequestGetsNoContinue() throws Exception {
-        connection.send(put("a", 2 * Doors.MAX_VALUE_BYTES, "Expect: 100-continue\r\n"));
+        connection.send(put("a", 2 * TestServers.MAX_VALUE_BYTES, "Expect: 100-continue\r\n"));
 
         assertThat(connection.read().status()).isEqualTo(413);
         assertThat(connection.isClosedByPeer()).isTrue();

@@ -11,18 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server with too many requests, and one that is about to close. */
 class LeavingTest {
-    private static final int LIMIT = Doors.MAX_VALUE_BYTES;
+    private static final int LIMIT = TestServers.MAX_VALUE_BYTES;
 
     @TempDir
     private Path directory;
 
-    private Doors doors;
+    private TestServers doors;
     private RawConnection connection;
 
     /** The server has room for one and a half values of the largest size. */
     @BeforeEach
     void open() throws Exception {
-        doors = Doors.open(directory, LIMIT + LIMIT / 2);
+        doors = TestServers.open(directory, LIMIT + LIMIT / 2);
         connection = doors.connect();
     }
 

@@ -22,11 +22,11 @@ class LongAnswerTest {
     private static final long UNREAD_MILLIS = 700;
 
     @AutoClose
-    private Doors doors;
+    private TestServers doors;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
+        doors = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
     }
 
     @ParameterizedTest

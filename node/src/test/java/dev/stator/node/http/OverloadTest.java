@@ -21,11 +21,11 @@ class OverloadTest {
     private static final long UNREAD_MILLIS = 700;
 
     @AutoClose
-    private Doors doors;
+    private TestServers doors;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
+        doors = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
     }
 
     @Test

@@ -70,7 +70,7 @@ class PathTableTest extends BothVersions {
         assertThat(page(send("GET", "/v1/ring/locate?" + query.replace("version=x&", "")))
                         .get("partition")
                         .asInt())
-                .isEqualTo(Doors.ring().partitionOf(Key.of(key)));
+                .isEqualTo(TestServers.ring().partitionOf(Key.of(key)));
     }
 
     @Test
@@ -177,7 +177,7 @@ class PathTableTest extends BothVersions {
         assertThat(ring.get("members")).hasSize(2);
         JsonNode second = ring.get("members").get(1);
         assertThat(second.get("name").asText()).isEqualTo("b");
-        assertThat(second.get("storeId").asText()).isEqualTo(Doors.PEER.toString());
+        assertThat(second.get("storeId").asText()).isEqualTo(TestServers.PEER.toString());
         assertThat(second.get("zone").asText()).isEqualTo("z2");
         assertThat(second.get("weight").asInt()).isEqualTo(200);
         assertThat(second.get("address").asText()).isEqualTo("https://127.0.0.1:8444");
@@ -203,7 +203,8 @@ class PathTableTest extends BothVersions {
 
         Key key = Key.of("a/b");
         assertThat(location.get("md5").asText()).isEqualTo("a7e86136543b019d72468ceebf71fb8e");
-        assertThat(location.get("partition").asInt()).isEqualTo(Doors.ring().partitionOf(key));
+        assertThat(location.get("partition").asInt())
+                .isEqualTo(TestServers.ring().partitionOf(key));
         List<String> owners = new ArrayList<>();
         location.get("owners").forEach(owner -> owners.add(owner.get("name").asText()));
         assertThat(owners).containsExactlyInAnyOrder("a", "b");

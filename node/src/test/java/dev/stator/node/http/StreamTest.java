@@ -21,15 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StreamTest {
     @AutoClose
-    private final Doors doors;
+    private final TestServers doors;
 
     StreamTest(@TempDir Path directory) throws Exception {
-        doors = Doors.open(directory);
+        doors = TestServers.open(directory);
     }
 
     @Test
     void stoppingNodeServesSentRequestsAndNamesTheLastStream(@TempDir Path directory) throws Exception {
-        Doors leaving = Doors.open(directory);
+        TestServers leaving = TestServers.open(directory);
         try (RawHttp2 client = leaving.connectHttp2()) {
             client.get(1, "/v1/store");
             client.read(1);

@@ -60,16 +60,16 @@ class WriteTableTest extends BothVersions {
     @Test
     void valueMayBeEmptyOrAsLargeAsTheLimit() throws Exception {
         assertThat(put("").statusCode()).isEqualTo(204);
-        assertThat(put("x".repeat(Doors.MAX_VALUE_BYTES)).statusCode()).isEqualTo(204);
+        assertThat(put("x".repeat(TestServers.MAX_VALUE_BYTES)).statusCode()).isEqualTo(204);
 
         assertThat(doors.gateway().writes())
                 .extracting(written -> written.write().bytes().length)
-                .containsExactly(0, Doors.MAX_VALUE_BYTES);
+                .containsExactly(0, TestServers.MAX_VALUE_BYTES);
     }
 
     @Test
     void tooLargeAValueIsRefused() throws Exception {
-        HttpResponse<String> answer = put("x".repeat(Doors.MAX_VALUE_BYTES + 1));
+        HttpResponse<String> answer = put("x".repeat(TestServers.MAX_VALUE_BYTES + 1));
 
         assertNotApplied(answer, 413);
         assertThat(doors.gateway().writes()).isEmpty();

@@ -7,10 +7,10 @@ import static dev.stator.node.kernel.Story.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
@@ -109,8 +109,8 @@ class AntiEntropyStoriesTest {
                         new Reply.Same(id));
     }
 
-    private static TreeRequest question(long epoch, int placementVersion) {
-        return new TreeRequest.CompareLeaves(new RequestId(7), new Fence(epoch, placementVersion), 0, LeafSum.ZERO);
+    private static MerkleRequest question(long epoch, int placementVersion) {
+        return new MerkleRequest.CompareLeaves(new RequestId(7), new Fence(epoch, placementVersion), 0, LeafSum.ZERO);
     }
 
     @Test

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.Arc;
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.MemoryTables;
@@ -66,11 +66,11 @@ class LargeRepairStoriesTest {
 
         story.node("a")
                 .serve(
-                        new TreeRequest.CompareParts(new RequestId(1), fence, 0, new Arc(0, Arc.BITS_MAX), false),
+                        new MerkleRequest.CompareParts(new RequestId(1), fence, 0, new Arc(0, Arc.BITS_MAX), false),
                         replies);
         story.node("a")
                 .serve(
-                        new TreeRequest.CompareKeys(
+                        new MerkleRequest.CompareKeys(
                                 new RequestId(2),
                                 fence,
                                 0,
@@ -110,9 +110,9 @@ class LargeRepairStoriesTest {
     }
 
     private Message counted(Message message) {
-        if (message instanceof TreeRequest.CompareKeys question) {
+        if (message instanceof MerkleRequest.CompareKeys question) {
             keysListed += question.keys().size();
-        } else if (message instanceof TreeRequest.CompareParts question) {
+        } else if (message instanceof MerkleRequest.CompareParts question) {
             questionsForParts.add(question.id());
         }
         return message;

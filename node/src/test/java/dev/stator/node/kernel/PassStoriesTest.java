@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
-import dev.stator.node.message.TreeRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
@@ -101,7 +101,7 @@ class PassStoriesTest {
     void silentOwnerNeitherHurriesNorStopsThePass() {
         put(10_000, EXPIRING, new byte[1]);
         restartAllWhenOld();
-        story.hold(TreeRequest.CompareTombstones.class);
+        story.hold(MerkleRequest.CompareTombstones.class);
 
         story.pass(40_000);
 

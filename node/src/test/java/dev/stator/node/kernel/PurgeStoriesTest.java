@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Table;
@@ -277,7 +277,7 @@ class PurgeStoriesTest {
 
     @Test
     void repairThatFindsAnOldTombstoneEqualTakesItOutOfTheTree() {
-        story.hold(TreeRequest.CompareTombstones.class);
+        story.hold(MerkleRequest.CompareTombstones.class);
         awaitFirstMarkOfPassesOutOfStep();
         assertThat(OWNERS).anyMatch(owner -> mark(owner).equals(Mark.None.MARK));
 

@@ -10,12 +10,12 @@ import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Change;
@@ -38,13 +38,13 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
 import dev.stator.node.view.Standing;
 import dev.stator.node.view.SweepSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -77,12 +77,12 @@ public final class Story {
     private final Set<String> heldLinks = new HashSet<>();
     private final Set<Class<?>> heldKinds = new HashSet<>();
     private final List<Runnable> heldMessages = new ArrayList<>();
-    private final Map<StoreId, List<Reply>> strangers = new HashMap<>();
+    private final Map<DiskId, List<Reply>> strangers = new HashMap<>();
     private final Map<Telemetry.Counter, Integer> counters = new EnumMap<>(Telemetry.Counter.class);
     private final StoreSettings settings;
     private UnaryOperator<Message> onTheWay = message -> message;
-    private final Set<StoreId> removed = new HashSet<>();
-    private final Map<StoreId, Member.State> states = new HashMap<>();
+    private final Set<DiskId> removed = new HashSet<>();
+    private final Map<DiskId, Member.State> states = new HashMap<>();
     private long nowMillis = 1_000;
     private long sequence;
     private int lives;
@@ -120,7 +120,7 @@ public final class Story {
     private static Story of(StoreSettings settings, String... names) {
         Story story = new Story(settings);
         for (String name : names) {
-            story.nodes.put(name, story.new Node(new StoreId(0, story.nodes.size() + 1)));
+            story.nodes.put(name, story.new Node(new DiskId(0, story.nodes.size() + 1)));
         }
         RingState ring = story.ring(1, 1, List.of(names).subList(0, settings.factor()));
         story.nodes.values().forEach(node -> node.see(ring));
@@ -136,7 +136,7 @@ public final class Story {
         return ring(epoch, new Placement(version, phase, ids(owners), Optional.of(move)));
     }
 
-    private List<StoreId> ids(List<String> names) {
+    private List<DiskId> ids(List<String> names) {
         return names.stream().map(name -> node(name).id).toList();
     }
 
@@ -298,7 +298,7 @@ public final class Story {
 
     /** One node with one shard. */
     public final class Node implements Network, Storage, Timers, Clock, Telemetry, Randomness {
-        final StoreId id;
+        final DiskId id;
         public final MemoryTables disk = new MemoryTables();
         final Set<Key> damaged = new HashSet<>();
         final Set<Key> unreadable = new HashSet<>(); // for now
@@ -320,9 +320,9 @@ public final class Story {
         private final List<Runnable> waitingWrites = new ArrayList<>();
         private Shard shard;
         private Optional<RingState> ring = Optional.empty();
-        private final Map<StoreId, Standing> gone = new HashMap<>();
+        private final Map<DiskId, Standing> gone = new HashMap<>();
 
-        Node(StoreId id) {
+        Node(DiskId id) {
             this.id = id;
             this.shard = start();
         }
@@ -547,8 +547,8 @@ public final class Story {
         }
 
         @Override
-        public void send(StoreId to, Message message) {
-            if (message instanceof TreeRequest && !comparesTrees) {
+        public void send(DiskId to, Message message) {
+            if (message instanceof MerkleRequest && !comparesTrees) {
                 return;
             }
             if (strangers.containsKey(to) && message instanceof Request.Confirm question) {
@@ -569,12 +569,12 @@ public final class Story {
 
         /** Delivers a request from an unknown node. The replies go to {@code replies}. */
         void serve(Message request, List<Reply> replies) {
-            StoreId nobody = new StoreId(9, 9);
+            DiskId nobody = new DiskId(9, 9);
             strangers.put(nobody, replies);
             receive(nobody, request);
         }
 
-        private void receive(StoreId from, Message message) {
+        private void receive(DiskId from, Message message) {
             if (message instanceof Request request) {
                 shard.receive(from, request, monotonic());
             } else if (message instanceof PartitionRequest question) {
@@ -732,7 +732,7 @@ public final class Story {
         return outcomes.get(0);
     }
 
-    private String nameOf(StoreId id) {
+    private String nameOf(DiskId id) {
         return nodes.entrySet().stream()
                 .filter(entry -> entry.getValue().id.equals(id))
                 .findFirst()

@@ -7,9 +7,9 @@ import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.PurgeStep;
 import dev.stator.node.message.Reply;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TestAuthority;
 import dev.stator.node.tls.TlsContexts;
@@ -126,7 +126,7 @@ class LinkPortTest {
                 new LinkRequest.Leaves(3), new LinkReply.Sums(Map.of(127, sum)),
                 new LinkRequest.Leaves(4), new LinkReply.Refused("no"),
                 new LinkRequest.Leaves(5), new LinkReply.Failed("not now"),
-                new LinkRequest.Tombstones(2, -9, PurgeStep.NOTE, List.of(new TreeRequest.KeySum(KEY, sum))),
+                new LinkRequest.Tombstones(2, -9, PurgeStep.NOTE, List.of(new MerkleRequest.KeySum(KEY, sum))),
                         new LinkReply.Objections(List.of(KEY)));
 
         for (var pair : all.entrySet()) {

@@ -10,8 +10,8 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +53,9 @@ class StretchDecisionTest {
     })
     void answersAreMergedUpToTheEndOfTheShorterOne(String one, String other, String expected) {
         StretchDecision decision = new StretchDecision(2, 1);
-        decision.add(new StoreId(0, 1), answer(one));
+        decision.add(new DiskId(0, 1), answer(one));
         assertThat(decision.isEnough()).isFalse();
-        decision.add(new StoreId(0, 2), answer(other));
+        decision.add(new DiskId(0, 2), answer(other));
         assertThat(decision.isEnough()).isTrue();
 
         Stretch.Known merged = decision.merged(1_000);

@@ -3,13 +3,13 @@ package dev.stator.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Clock;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import org.junit.jupiter.api.Test;
 
 class ClockOffsetsTest {
-    private static final StoreId ONE = new StoreId(0, 1);
-    private static final StoreId TWO = new StoreId(0, 2);
-    private static final StoreId THREE = new StoreId(0, 3);
+    private static final DiskId ONE = new DiskId(0, 1);
+    private static final DiskId TWO = new DiskId(0, 2);
+    private static final DiskId THREE = new DiskId(0, 3);
 
     private long nowMillis = 1_000_000;
     private final ClockOffsets offsets = new ClockOffsets(new Clock() {
@@ -78,7 +78,7 @@ class ClockOffsetsTest {
 
     @Test
     void halfOfTheRoundTripIsAddedToTheAnswer() {
-        for (StoreId member : new StoreId[] {ONE, TWO}) {
+        for (DiskId member : new DiskId[] {ONE, TWO}) {
             Clock.Ticks asked = new Clock.Ticks(nowMillis * 1_000_000);
             nowMillis += 100;
             offsets.heard(member, asked, nowMillis - 50);
@@ -87,7 +87,7 @@ class ClockOffsetsTest {
         assertThat(offsets.medianAheadMillis()).isZero();
     }
 
-    private void heard(StoreId member, long aheadMillis) {
+    private void heard(DiskId member, long aheadMillis) {
         offsets.heard(member, new Clock.Ticks(nowMillis * 1_000_000), nowMillis + aheadMillis);
     }
 }

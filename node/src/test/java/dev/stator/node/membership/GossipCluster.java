@@ -1,7 +1,7 @@
 package dev.stator.node.membership;
 
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.RingVersion;
@@ -14,12 +14,12 @@ import dev.stator.node.view.Liveness;
 import dev.stator.node.view.Standing;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.node.wire.FrameBytes;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -45,7 +45,7 @@ final class GossipCluster {
     private final SplittableRandom chance;
     private final FrameBytes frameBytes = new FrameBytes();
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<StoreId, Node> byStore = new TreeMap<>();
+    private final Map<DiskId, Node> byStore = new TreeMap<>();
     private final MembershipSettings settings;
     private Roster roster = Roster.EMPTY;
     private long nowNanos;
@@ -71,7 +71,7 @@ final class GossipCluster {
         this.chance = new SplittableRandom(seed);
         List<Member> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            StoreId store = new StoreId(chance.nextLong(), chance.nextLong());
+            DiskId store = new DiskId(chance.nextLong(), chance.nextLong());
             all.add(new Member(store, "n" + i, "z", 100, Member.State.ACTIVE, ENDPOINT));
         }
         all.sort((a, b) -> a.id().compareTo(b.id()));
@@ -99,10 +99,10 @@ final class GossipCluster {
 
     /** Lets the planner place three copies of each partition in three zones. Called before the start. */
     GossipCluster place(int partitions) {
-        List<WeightedStore> stores = nodes.stream()
-                .map(node -> new WeightedStore(node.store, "z" + node.index % 3, 100))
+        List<WeightedDisk> stores = nodes.stream()
+                .map(node -> new WeightedDisk(node.store, "z" + node.index % 3, 100))
                 .toList();
-        for (List<StoreId> owners : PlacementPlanner.plan(PlanRequest.initial(stores, 3, partitions))
+        for (List<DiskId> owners : PlacementPlanner.plan(PlanRequest.initial(stores, 3, partitions))
                 .table()) {
             owners.forEach(owner -> node(roster.indexOf(owner)).neighbours.addAll(owners));
         }
@@ -180,16 +180,16 @@ final class GossipCluster {
     final class Node
             implements Network, Timers, Clock, Randomness, BootCounter, Membership.Listener, SweepKeeper.SweepStorage {
         final int index;
-        final StoreId store;
+        final DiskId store;
         Membership membership;
-        final Map<StoreId, Standing> standings = new TreeMap<>();
+        final Map<DiskId, Standing> standings = new TreeMap<>();
         final List<String> changes = new ArrayList<>();
-        final Set<StoreId> everSuspected = new HashSet<>();
-        final Set<StoreId> everDead = new HashSet<>();
+        final Set<DiskId> everSuspected = new HashSet<>();
+        final Set<DiskId> everDead = new HashSet<>();
         long bootCounter = 1;
         long bytesSent;
-        final Set<StoreId> neighbours = new HashSet<>();
-        final Set<StoreId> addressed = new HashSet<>();
+        final Set<DiskId> neighbours = new HashSet<>();
+        final Set<DiskId> addressed = new HashSet<>();
         boolean isSuperseded;
         boolean isClockOff;
         boolean isCleared;
@@ -211,7 +211,7 @@ final class GossipCluster {
         private final List<Runnable> waiting = new ArrayList<>();
         private boolean isPaused;
 
-        Node(int index, StoreId store) {
+        Node(int index, DiskId store) {
             this.index = index;
             this.store = store;
             this.membership = born();
@@ -221,7 +221,7 @@ final class GossipCluster {
             standings.clear(); // a new process assumes that all members are well
             return new Membership(
                     new GossipContext(store, settings, this, this, this),
-                    new Life(bootCounter, chance.nextLong()),
+                    new Generation(bootCounter, chance.nextLong()),
                     ENDPOINT,
                     this,
                     this,
@@ -365,7 +365,7 @@ final class GossipCluster {
         }
 
         @Override
-        public void send(StoreId to, Message message) {
+        public void send(DiskId to, Message message) {
             bytesSent += frameBytes.of(message);
             addressed.add(to);
             Node target = byStore.get(to);
@@ -388,7 +388,7 @@ final class GossipCluster {
         }
 
         @Override
-        public void hasRing(StoreId member, RingVersion ring) {
+        public void hasRing(DiskId member, RingVersion ring) {
             Node from = byStore.get(member);
             if (from == null || isPulling || ring.epoch() <= epoch()) {
                 return;
@@ -446,7 +446,7 @@ final class GossipCluster {
         }
 
         @Override
-        public void standingsChanged(Map<StoreId, Standing> changed) {
+        public void standingsChanged(Map<DiskId, Standing> changed) {
             standings.putAll(changed);
         }
 
@@ -468,7 +468,7 @@ final class GossipCluster {
         }
 
         @Override
-        public void superseded(Life own, Life later) {
+        public void superseded(Generation own, Generation later) {
             isSuperseded = true;
             kill();
         }

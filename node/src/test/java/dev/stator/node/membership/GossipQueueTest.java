@@ -3,12 +3,12 @@ package dev.stator.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.RingVersion;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class GossipQueueTest {
 
     private static MemberRecord member(int number) {
         Profile profile = new Profile(new Endpoint("host", 1, 2), DiskState.OK);
-        return MemberRecord.born(new StoreId(0, number), new Life(1, number), profile, RingVersion.NONE);
+        return MemberRecord.born(new DiskId(0, number), new Generation(1, number), profile, RingVersion.NONE);
     }
 
     private static List<MemberRecord> members(int... numbers) {
@@ -52,7 +52,7 @@ class GossipQueueTest {
     @Test
     void laterRecordReplacesTheEarlierOne() {
         gossipQueue.put(member(1));
-        MemberRecord later = member(1).reborn(new Life(2, 0));
+        MemberRecord later = member(1).reborn(new Generation(2, 0));
         gossipQueue.put(later);
 
         assertThat(gossipQueue.next(PLENTY, 9)).containsExactly(later);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.node.wire.FrameBytes;
 import dev.stator.node.wire.WireSettings;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -209,8 +209,8 @@ class GossipScaleTest {
             cluster.run(1_000);
         }
 
-        Set<StoreId> suspected = new TreeSet<>();
-        Set<StoreId> dead = new TreeSet<>();
+        Set<DiskId> suspected = new TreeSet<>();
+        Set<DiskId> dead = new TreeSet<>();
         for (GossipCluster.Node node : cluster.nodes()) {
             suspected.addAll(node.everSuspected);
             dead.addAll(node.everDead);
@@ -232,7 +232,7 @@ class GossipScaleTest {
         assertThat(healthy(cluster, slow, dead)).isZero();
     }
 
-    private static int healthy(GossipCluster cluster, int slow, Set<StoreId> among) {
+    private static int healthy(GossipCluster cluster, int slow, Set<DiskId> among) {
         int healthy = 0;
         for (int index = slow; index < cluster.size(); index++) {
             healthy += among.contains(cluster.node(index).store) ? 1 : 0;

@@ -3,16 +3,16 @@ package dev.stator.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.RingVersion;
 import dev.stator.node.message.Sweep;
 import dev.stator.node.message.TableDigest;
 import dev.stator.node.port.Clock;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ class MemberTableTest {
     private static final Endpoint ENDPOINT = new Endpoint("localhost", 1, 2);
     private static final Profile PROFILE = new Profile(ENDPOINT, DiskState.OK);
     private static final int MEMBERS = 600; // more than there are buckets
-    private static final StoreId SELF = store(0);
+    private static final DiskId SELF = store(0);
 
     private final SplittableRandom random = new SplittableRandom(90);
     private final MemberTable table = new MemberTable();
@@ -102,14 +102,14 @@ class MemberTableTest {
     }
 
     private MemberRecord record() {
-        StoreId store = table.roster().store(random.nextInt(table.roster().size()));
+        DiskId store = table.roster().store(random.nextInt(table.roster().size()));
         long adopted = random.nextLong(3, 9);
         MemberRecord alive = born(store, new Sweep(adopted, random.nextLong(2, adopted)));
         return random.nextInt(5) == 0 ? alive.suspected(SELF) : alive;
     }
 
-    private MemberRecord born(StoreId store, Sweep sweep) {
-        return MemberRecord.born(store, new Life(random.nextInt(1, 50), 1), PROFILE, RingVersion.NONE)
+    private MemberRecord born(DiskId store, Sweep sweep) {
+        return MemberRecord.born(store, new Generation(random.nextInt(1, 50), 1), PROFILE, RingVersion.NONE)
                 .with(sweep);
     }
 
@@ -117,7 +117,7 @@ class MemberTableTest {
         return new Member(store(number), "n" + number, "z", 100, Member.State.ACTIVE, ENDPOINT);
     }
 
-    private static StoreId store(int number) {
-        return new StoreId(1, number);
+    private static DiskId store(int number) {
+        return new DiskId(1, number);
     }
 }

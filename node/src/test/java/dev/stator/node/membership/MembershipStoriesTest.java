@@ -3,14 +3,14 @@ package dev.stator.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.RingVersion;
 import dev.stator.node.message.Sweep;
 import dev.stator.node.view.Liveness;
 import dev.stator.node.view.Standing;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -224,7 +224,7 @@ class MembershipStoriesTest {
     void olderOfTwoProcessesOfOneNodeEnds() {
         GossipCluster cluster = started(5);
         GossipCluster.Node clone = cluster.node(3);
-        Life later = new Life(clone.membership.own().life().counter() + 1, 0);
+        Generation later = new Generation(clone.membership.own().life().counter() + 1, 0);
 
         MemberRecord other = clone.membership.own().reborn(later);
         MemberRecord peer = cluster.node(0).membership.own();
@@ -238,13 +238,13 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(5);
         cluster.run(10_000); // it is no longer starting
         GossipCluster.Node clone = cluster.node(3);
-        Life own = clone.membership.own().life();
+        Generation own = clone.membership.own().life();
 
-        clone.membership.lives().hearOf(new Life(own.counter() - 1, 9));
+        clone.membership.lives().hearOf(new Generation(own.counter() - 1, 9));
         clone.membership.lives().hearOf(own);
         assertThat(clone.isSuperseded).isFalse();
         assertThat(clone.membership.own().life()).isEqualTo(own);
-        clone.membership.lives().hearOf(new Life(own.counter() + 1, 0));
+        clone.membership.lives().hearOf(new Generation(own.counter() + 1, 0));
 
         assertThat(clone.isSuperseded).isTrue();
     }
@@ -254,9 +254,9 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(5);
         GossipCluster.Node node = cluster.node(3);
         node.restartAsking(2, 0);
-        assertThat(node.membership.lives().claimed()).isEqualTo(Life.UNKNOWN);
+        assertThat(node.membership.lives().claimed()).isEqualTo(Generation.UNKNOWN);
 
-        node.membership.lives().hearOf(new Life(7, 1));
+        node.membership.lives().hearOf(new Generation(7, 1));
         cluster.run(5_000);
 
         assertThat(node.isSuperseded).isFalse();
@@ -269,7 +269,7 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(5);
         GossipCluster.Node newer = cluster.node(3);
         MemberRecord own = newer.membership.own();
-        MemberRecord earlier = MemberRecord.born(own.store(), new Life(0, 5), own.profile(), RingVersion.NONE);
+        MemberRecord earlier = MemberRecord.born(own.store(), new Generation(0, 5), own.profile(), RingVersion.NONE);
 
         MemberRecord peer = cluster.node(0).membership.own();
         newer.membership.receive(peer.store(), new Gossip.News(1, peer, List.of(earlier.suspected(peer.store()))));
@@ -336,7 +336,7 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(3);
         GossipCluster.Node node = cluster.node(0);
         MemberRecord stranger = MemberRecord.born(
-                new StoreId(99, 99), new Life(1, 1), node.membership.own().profile(), RingVersion.NONE);
+                new DiskId(99, 99), new Generation(1, 1), node.membership.own().profile(), RingVersion.NONE);
 
         node.membership.receive(stranger.store(), new Gossip.News(1, stranger, List.of()));
 

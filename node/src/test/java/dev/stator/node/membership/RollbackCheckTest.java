@@ -2,12 +2,12 @@ package dev.stator.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.port.Clock;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 
 /** When a starting node may go on, when it is in doubt, and what it says meanwhile (PROTOCOL rule 20). */
 class RollbackCheckTest {
-    private static final Life LIFE = new Life(3, 3);
-    private static final Life BEFORE = new Life(2, 2);
+    private static final Generation LIFE = new Generation(3, 3);
+    private static final Generation BEFORE = new Generation(2, 2);
     private static final long BORN = 100;
-    private static final StoreId SELF = new StoreId(0, 1);
-    private static final List<StoreId> OTHERS = List.of(new StoreId(0, 2), new StoreId(0, 3), new StoreId(0, 4));
+    private static final DiskId SELF = new DiskId(0, 1);
+    private static final List<DiskId> OTHERS = List.of(new DiskId(0, 2), new DiskId(0, 3), new DiskId(0, 4));
 
     private long nowMillis = 5_000;
     private long synced = BORN;
@@ -68,7 +68,7 @@ class RollbackCheckTest {
                 past.asked(i, OTHERS.get(i));
                 past.answered(i, OTHERS.get(i));
             }
-            Set<StoreId> cut = Set.copyOf(OTHERS.subList(3 - row.cut(), 3));
+            Set<DiskId> cut = Set.copyOf(OTHERS.subList(3 - row.cut(), 3));
             long begun = nowMillis;
             long lived = -1;
             for (long at : new long[] {0, 299, 300, 999, 1_000, 2_999, 3_000}) {
@@ -94,24 +94,24 @@ class RollbackCheckTest {
     }
 
     /** @param heard what others remember of the node, which had 100 groups */
-    private record Hearing(Groups heard, boolean isDoubt) {}
+    private record Hearing(SyncedGroups heard, boolean isDoubt) {}
 
     @Test
     void moreRememberedGroupsMeanDoubtInAnyLife() {
         List<Hearing> rows = List.of(
-                new Hearing(Groups.NONE, false),
-                new Hearing(new Groups(BEFORE, 50, 100, 0), false),
-                new Hearing(new Groups(BEFORE, 50, 101, 0), true),
-                new Hearing(new Groups(BEFORE, 50, 60, 101), true),
-                new Hearing(new Groups(new Life(9, 9), 200, 200, 0), true));
+                new Hearing(SyncedGroups.NONE, false),
+                new Hearing(new SyncedGroups(BEFORE, 50, 100, 0), false),
+                new Hearing(new SyncedGroups(BEFORE, 50, 101, 0), true),
+                new Hearing(new SyncedGroups(BEFORE, 50, 60, 101), true),
+                new Hearing(new SyncedGroups(new Generation(9, 9), 200, 200, 0), true));
 
         for (Hearing row : rows) {
             for (RollbackCheck.Phase phase : List.of(RollbackCheck.Phase.ASKING, RollbackCheck.Phase.LIVING)) {
                 RollbackCheck past = past(phase);
                 doubts.clear();
 
-                past.heard(LIFE, Groups.NONE, row.heard());
-                past.heard(LIFE, Groups.NONE, row.heard());
+                past.heard(LIFE, SyncedGroups.NONE, row.heard());
+                past.heard(LIFE, SyncedGroups.NONE, row.heard());
 
                 assertThat(doubts).as(phase + " " + row).hasSize(row.isDoubt() ? 1 : 0);
                 past.review(roster(), SELF, store -> true);
@@ -129,11 +129,11 @@ class RollbackCheckTest {
     void groupsOfThisLifeAreNoReasonForDoubt() {
         RollbackCheck past = past(RollbackCheck.Phase.LIVING);
         synced = 500;
-        Groups told = past.told(LIFE, Groups.NONE);
+        SyncedGroups told = past.told(LIFE, SyncedGroups.NONE);
 
         past.heard(LIFE, told, told);
 
-        assertThat(told).isEqualTo(new Groups(LIFE, 100, 500, 0));
+        assertThat(told).isEqualTo(new SyncedGroups(LIFE, 100, 500, 0));
         assertThat(doubts).isEmpty();
     }
 
@@ -141,9 +141,9 @@ class RollbackCheckTest {
     void lifeTakenWhileServingBeginsWithAllReportedGroups() {
         RollbackCheck past = past(RollbackCheck.Phase.LIVING);
         synced = 500;
-        Groups told = past.told(BEFORE, Groups.NONE);
+        SyncedGroups told = past.told(BEFORE, SyncedGroups.NONE);
 
-        Groups next = past.told(LIFE, told);
+        SyncedGroups next = past.told(LIFE, told);
         past.heard(LIFE, next, told);
 
         assertThat(next.atStart()).isEqualTo(500);
@@ -152,16 +152,17 @@ class RollbackCheckTest {
 
     @Test
     void askingNodeReportsNoGroups() {
-        assertThat(past(RollbackCheck.Phase.ASKING).told(LIFE, Groups.NONE)).isEqualTo(Groups.NONE);
+        assertThat(past(RollbackCheck.Phase.ASKING).told(LIFE, SyncedGroups.NONE))
+                .isEqualTo(SyncedGroups.NONE);
         RollbackCheck inDoubt = past(RollbackCheck.Phase.IN_DOUBT);
         assertThat(inDoubt.isSilent()).isTrue();
-        assertThat(inDoubt.told(LIFE, Groups.NONE)).isEqualTo(Groups.NONE);
+        assertThat(inDoubt.told(LIFE, SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
 
         inDoubt.claim();
         synced = 130; // for the note of its doubt, for example
 
         assertThat(inDoubt.isSilent()).isFalse();
-        assertThat(inDoubt.told(LIFE, Groups.NONE)).isEqualTo(Groups.begun(LIFE, BORN));
+        assertThat(inDoubt.told(LIFE, SyncedGroups.NONE)).isEqualTo(SyncedGroups.begun(LIFE, BORN));
     }
 
     @Test
@@ -178,7 +179,7 @@ class RollbackCheckTest {
     private static Roster roster() {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= 4; i++) {
-            StoreId store = new StoreId(0, i);
+            DiskId store = new DiskId(0, i);
             members.add(new Member(store, "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
         }
         return Roster.of(members, Set.of());

@@ -3,14 +3,14 @@ package dev.stator.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.RingVersion;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.view.Standing;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,7 +70,7 @@ class RollbackStoriesTest {
     @Test
     void restoredNodeIsInDoubtBeforeItServes() {
         GossipCluster cluster = running();
-        Life before = seenBy(cluster.node(0), cluster.node(3)).life();
+        Generation before = seenBy(cluster.node(0), cluster.node(3)).life();
 
         cluster.node(3).restartAsking(1, 120);
         cluster.run(60_000);
@@ -157,17 +157,17 @@ class RollbackStoriesTest {
         RollbackCheck copy = new RollbackCheck(
                 cluster.node(3), RollbackCheck.Phase.ASKING, 120, () -> 120, () -> {}, (heard, born) -> {});
 
-        copy.heard(new Life(2, 7), Groups.NONE, new Groups(original.life(), 100, 150, 0));
+        copy.heard(new Generation(2, 7), SyncedGroups.NONE, new SyncedGroups(original.life(), 100, 150, 0));
 
         assertThat(copy.phase()).isEqualTo(RollbackCheck.Phase.IN_DOUBT);
         assertThat(copy.isSilent()).isTrue();
-        assertThat(copy.told(new Life(2, 7), Groups.NONE)).isEqualTo(Groups.NONE);
+        assertThat(copy.told(new Generation(2, 7), SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
     }
 
     @Test
     void rememberedGroupsOutliveTheRestartsOfPeers() {
         GossipCluster cluster = running();
-        Map<StoreId, Groups> kept = cluster.node(0).membership.groups();
+        Map<DiskId, SyncedGroups> kept = cluster.node(0).membership.groups();
         cluster.node(3).kill();
         for (int i : new int[] {0, 1, 2, 4}) {
             cluster.node(i).restartAsking(3, 150);
@@ -234,7 +234,7 @@ class RollbackStoriesTest {
         cluster.run(5_000);
 
         assertThat(back.doubt).isNotEmpty();
-        Groups groups =
+        SyncedGroups groups =
                 Objects.requireNonNull(cluster.node(0).membership.groups().get(back.store));
         assertThat(groups.synced()).isEqualTo(150);
     }

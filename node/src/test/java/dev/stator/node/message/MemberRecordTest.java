@@ -3,8 +3,8 @@ package dev.stator.node.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,18 +13,19 @@ import org.junit.jupiter.api.Test;
 
 class MemberRecordTest {
     private static final int CASES = 50_000;
-    private static final StoreId STORE = new StoreId(1, 1);
+    private static final DiskId STORE = new DiskId(1, 1);
     private static final Profile PROFILE = new Profile(new Endpoint("a", 1, 2), DiskState.OK);
-    private static final MemberRecord BORN = MemberRecord.born(STORE, new Life(3, 7), PROFILE, new RingVersion(5, 5));
+    private static final MemberRecord BORN =
+            MemberRecord.born(STORE, new Generation(3, 7), PROFILE, new RingVersion(5, 5));
 
-    private static StoreId accuser(int number) {
-        return new StoreId(2, number);
+    private static DiskId accuser(int number) {
+        return new DiskId(2, number);
     }
 
     /** Draws from few values, so that equal claims, near misses and ties all occur. */
     private static MemberRecord drawn(Random random) {
         MemberRecord.State state = oneOf(random, List.of(MemberRecord.State.values()));
-        TreeSet<StoreId> accusers = new TreeSet<>();
+        TreeSet<DiskId> accusers = new TreeSet<>();
         while (state == MemberRecord.State.SUSPECT && (accusers.isEmpty() || random.nextInt(3) > 0)) {
             if (accusers.size() == MemberRecord.ACCUSERS_MAX) {
                 break;
@@ -34,7 +35,7 @@ class MemberRecordTest {
         long adopted = random.nextInt(3);
         return new MemberRecord(
                 STORE,
-                new Life(random.nextInt(2), random.nextInt(2) - 1),
+                new Generation(random.nextInt(2), random.nextInt(2) - 1),
                 random.nextInt(2),
                 state,
                 List.copyOf(accusers),
@@ -46,9 +47,9 @@ class MemberRecordTest {
                 groups(random));
     }
 
-    private static Groups groups(Random random) {
+    private static SyncedGroups groups(Random random) {
         long counter = random.nextInt(3); // each life always has the same beginning
-        return new Groups(new Life(counter, 0), counter, counter + random.nextInt(3), random.nextInt(4));
+        return new SyncedGroups(new Generation(counter, 0), counter, counter + random.nextInt(3), random.nextInt(4));
     }
 
     private static <T> T oneOf(Random random, List<T> values) {
@@ -131,7 +132,8 @@ class MemberRecordTest {
         for (long seed = 0; seed < CASES; seed++) {
             Random random = new Random(seed);
             MemberRecord a = drawn(random);
-            MemberRecord b = random.nextBoolean() ? drawn(random) : a.with(new Groups(new Life(9, 9), 9, 9, 9));
+            MemberRecord b =
+                    random.nextBoolean() ? drawn(random) : a.with(new SyncedGroups(new Generation(9, 9), 9, 9, 9));
             boolean isSame = TableDigest.of(List.of(a)).equals(TableDigest.of(List.of(b)));
             boolean hasNews = a.isNewsTo(b) || b.isNewsTo(a);
             boolean differsInProfileOnly = a.life().equals(b.life())
@@ -163,11 +165,11 @@ class MemberRecordTest {
         MemberRecord dead =
                 BORN.refuted(BORN.suspected(accuser(1))).suspected(accuser(2)).confirmedDead();
 
-        assertThat(BORN.reborn(new Life(4, 0)).overrides(dead)).isTrue();
-        assertThat(BORN.reborn(new Life(3, -1)).overrides(dead))
+        assertThat(BORN.reborn(new Generation(4, 0)).overrides(dead)).isTrue();
+        assertThat(BORN.reborn(new Generation(3, -1)).overrides(dead))
                 .as("random bits are unsigned")
                 .isTrue();
-        assertThatThrownBy(() -> BORN.reborn(new Life(3, 6))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> BORN.reborn(new Generation(3, 6))).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -184,7 +186,7 @@ class MemberRecordTest {
     @Test
     void accusersOfOneSuspicionAddUpToFour() {
         MemberRecord record = BORN;
-        List<StoreId> all = new ArrayList<>();
+        List<DiskId> all = new ArrayList<>();
         for (int number = 6; number > 0; number--) {
             record = record.suspected(accuser(number)).merge(record);
             all.add(0, accuser(number));
@@ -196,16 +198,17 @@ class MemberRecordTest {
     @Test
     void illegalStepsAreRefused() {
         MemberRecord suspect = BORN.suspected(accuser(1));
-        MemberRecord other = MemberRecord.born(accuser(1), new Life(3, 7), PROFILE, RingVersion.NONE);
+        MemberRecord other = MemberRecord.born(accuser(1), new Generation(3, 7), PROFILE, RingVersion.NONE);
 
         assertThatThrownBy(BORN::confirmedDead).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> suspect.confirmedDead().suspected(accuser(2)))
                 .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> suspect.refuted(suspect)).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> BORN.refuted(BORN.reborn(new Life(9, 9)))).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> BORN.refuted(BORN.reborn(new Generation(9, 9))))
+                .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> suspect.with(PROFILE)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> BORN.merge(other)).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> new Life(-1, 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Generation(-1, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new RingVersion(-1, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Sweep(1, 2)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> TableDigest.ofSums(new int[3])).isInstanceOf(IllegalArgumentException.class);

@@ -176,7 +176,7 @@ class RecordsTest {
         Random random = new Random(seed);
         for (int run = 0; run < 300; run++) {
             ManualStorage disk = new ManualStorage();
-            LeafTable leaves = new LeafTable(disk, 2, 1, 1 + random.nextInt(2));
+            MerkleLeaves leaves = new MerkleLeaves(disk, 2, 1, 1 + random.nextInt(2));
             Records some = new Records(disk, Table.RECORDS, new NoTelemetry(), random.nextInt(20_000), leaves);
             Map<Key, StoredRecord> last = new HashMap<>();
             for (int step = 0; step < 100; step++) {
@@ -249,7 +249,7 @@ class RecordsTest {
     }
 
     private Records withLeaves() {
-        return new Records(storage, Table.RECORDS, new NoTelemetry(), 1 << 20, new LeafTable(storage, 1, 1));
+        return new Records(storage, Table.RECORDS, new NoTelemetry(), 1 << 20, new MerkleLeaves(storage, 1, 1));
     }
 
     private void takeAndWrite(StoredRecord next) {

@@ -7,7 +7,7 @@ import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.kernel.StoreSettings.ConflictResolution;
 import dev.stator.node.kernel.StoreSettings.Durability;
 import dev.stator.node.kernel.StoreSettings.QuorumMode;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,17 +22,17 @@ class DataDirectoryTest {
 
     @Test
     void newDirectoryGetsAnIdentityAndKeepsIt(@TempDir Path parent) throws IOException {
-        StoreId first;
+        DiskId first;
         try (DataDirectory made = DataDirectory.open(parent.resolve("a/b"), OURS)) {
             first = made.storeId();
         }
-        StoreId again;
+        DiskId again;
         try (DataDirectory opened = DataDirectory.open(parent.resolve("a/b"), OURS)) {
             again = opened.storeId();
             assertThat(opened.settings()).isEqualTo(OURS);
             assertThat(opened.ring()).isEmpty();
         }
-        StoreId other;
+        DiskId other;
         try (DataDirectory another = DataDirectory.open(parent.resolve("c"), OURS)) {
             other = another.storeId();
         }

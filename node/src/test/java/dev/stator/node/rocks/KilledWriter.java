@@ -3,7 +3,7 @@ package dev.stator.node.rocks;
 import dev.stator.node.port.NoTelemetry;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
-import dev.stator.node.record.LeafTable;
+import dev.stator.node.record.MerkleLeaves;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
 import dev.stator.node.version.StoredRecord;
@@ -31,7 +31,7 @@ final class KilledWriter {
     private long next;
 
     private KilledWriter(Storage storage, long first) {
-        LeafTable leaves = new LeafTable(storage, TestRecords.SETTINGS.partitions(), 1);
+        MerkleLeaves leaves = new MerkleLeaves(storage, TestRecords.SETTINGS.partitions(), 1);
         this.records = new Records(storage, Table.RECORDS, new NoTelemetry(), 0, leaves);
         this.next = first;
     }

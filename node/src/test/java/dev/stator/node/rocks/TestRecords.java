@@ -10,12 +10,12 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ final class TestRecords {
     }
 
     static RingState ring(long epoch) {
-        StoreId store = new StoreId(1, 2);
+        DiskId store = new DiskId(1, 2);
         return new RingState(
                 "cluster-1",
                 new RingEpoch(epoch),

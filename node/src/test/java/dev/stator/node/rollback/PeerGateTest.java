@@ -1,22 +1,22 @@
 package dev.stator.node.rollback;
 
-import static dev.stator.node.rollback.PeerGate.Fate.DROP;
-import static dev.stator.node.rollback.PeerGate.Fate.HOLD;
-import static dev.stator.node.rollback.PeerGate.Fate.PASS;
-import static dev.stator.node.rollback.PeerGate.Fate.REFUSE;
+import static dev.stator.node.rollback.PeerGate.Verdict.DROP;
+import static dev.stator.node.rollback.PeerGate.Verdict.HOLD;
+import static dev.stator.node.rollback.PeerGate.Verdict.PASS;
+import static dev.stator.node.rollback.PeerGate.Verdict.REFUSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.kernel.Story;
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.port.Ports;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * rule 20).
  */
 class PeerGateTest {
-    private static final StoreId OTHER = new StoreId(0, 2);
+    private static final DiskId OTHER = new DiskId(0, 2);
     private static final Fence FENCE = new Fence(1, 1);
     private static final Request.Read READ = new Request.Read(new RequestId(1), FENCE, Story.KEY, 5_000, 0);
     private static final Request.Write WRITE =
@@ -36,11 +36,11 @@ class PeerGateTest {
     private static final Request.Forward FORWARD =
             new Request.Forward(new RequestId(3), 1, 5_000, 400, false, false, false, Story.put("milk"));
     private static final Reply KEPT = new Reply.Kept(new RequestId(4));
-    private static final TreeRequest ROOT = new TreeRequest.CompareLeaves(new RequestId(5), FENCE, 0, LeafSum.ZERO);
+    private static final MerkleRequest ROOT = new MerkleRequest.CompareLeaves(new RequestId(5), FENCE, 0, LeafSum.ZERO);
 
     private final Story story = Story.of(1, 1, 1, "a", "b");
-    private final Set<StoreId> compared = new HashSet<>();
-    private final List<StoreId> met = new ArrayList<>();
+    private final Set<DiskId> compared = new HashSet<>();
+    private final List<DiskId> met = new ArrayList<>();
     private final List<Message> heard = new ArrayList<>();
     private final List<Message> sent = new ArrayList<>();
     private final PeerGate peerGate =
@@ -61,7 +61,8 @@ class PeerGateTest {
     }
 
     /** The fates of a message from a peer that has compared, from one that has not, and in doubt. */
-    private record Row(Message message, PeerGate.Fate compared, PeerGate.Fate stranger, PeerGate.Fate inDoubt) {}
+    private record Row(
+            Message message, PeerGate.Verdict compared, PeerGate.Verdict stranger, PeerGate.Verdict inDoubt) {}
 
     @Test
     void fateOfReceivedMessages() {

@@ -1,7 +1,7 @@
 package dev.stator.node.rollback;
 
-import dev.stator.node.message.Groups;
-import dev.stator.ring.StoreId;
+import dev.stator.node.message.SyncedGroups;
+import dev.stator.ring.DiskId;
 import java.util.Map;
 
 /** Reads from a node's disk the groups of other members (PROTOCOL rule 20), for tests. */
@@ -10,9 +10,9 @@ public final class Remembered {
 
     private Remembered() {}
 
-    public static long most(byte[] note, StoreId store) {
-        Map<StoreId, Groups> heard = RollbackGuard.decoded(note);
-        Groups groups = heard.getOrDefault(store, Groups.NONE);
+    public static long most(byte[] note, DiskId store) {
+        Map<DiskId, SyncedGroups> heard = RollbackGuard.decoded(note);
+        SyncedGroups groups = heard.getOrDefault(store, SyncedGroups.NONE);
         return Math.max(groups.synced(), groups.before());
     }
 }

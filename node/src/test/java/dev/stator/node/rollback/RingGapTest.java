@@ -2,13 +2,13 @@ package dev.stator.node.rollback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.Placement.Phase;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** All disks of a store are put back, and its ring is not (PROTOCOL rule 20). */
 class RingGapTest {
-    private static final StoreId SELF = new StoreId(0, 1);
-    private static final StoreId OTHER = new StoreId(0, 2);
+    private static final DiskId SELF = new DiskId(0, 1);
+    private static final DiskId OTHER = new DiskId(0, 2);
     private static final Placement OTHERS = Placement.stable(1, List.of(OTHER));
     private static final Placement JOINING =
             new Placement(2, Phase.JOINT, List.of(OTHER), Optional.of(new Placement.Move(OTHER, SELF)));

@@ -6,14 +6,14 @@ import dev.stator.node.kernel.Story;
 import dev.stator.node.membership.GossipContext;
 import dev.stator.node.membership.Membership;
 import dev.stator.node.membership.MembershipSettings;
-import dev.stator.node.message.Groups;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.RingVersion;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.port.Ports;
 import dev.stator.node.view.Standing;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** What a node does about doubt, and what it keeps on its disk for it (PROTOCOL rule 20). */
 class RollbackGuardTest {
-    private static final StoreId SELF = new StoreId(0, 1);
-    private static final StoreId OTHER = new StoreId(0, 2);
+    private static final DiskId SELF = new DiskId(0, 1);
+    private static final DiskId OTHER = new DiskId(0, 2);
 
     private final Story story = Story.of(1, 1, 1, "a", "b");
     private final List<String> calls = new ArrayList<>();
@@ -50,16 +50,16 @@ class RollbackGuardTest {
         Ports ports = story.node("a").ports();
         return new Membership(
                 new GossipContext(SELF, MembershipSettings.DEFAULTS, ports.clock(), ports.timers(), ports.randomness()),
-                new Life(1, 1),
+                new Generation(1, 1),
                 new Endpoint("localhost", 1, 2),
                 (to, message) -> {},
                 (counter, durable) -> durable.run(),
                 new Membership.Listener() {
                     @Override
-                    public void standingsChanged(Map<StoreId, Standing> changed) {}
+                    public void standingsChanged(Map<DiskId, Standing> changed) {}
 
                     @Override
-                    public void hasRing(StoreId member, RingVersion ring) {}
+                    public void hasRing(DiskId member, RingVersion ring) {}
 
                     @Override
                     public void changed(MemberRecord before, MemberRecord now) {}
@@ -68,7 +68,7 @@ class RollbackGuardTest {
                     public void clock(boolean isOff, long medianAheadMillis) {}
 
                     @Override
-                    public void superseded(Life own, Life later) {}
+                    public void superseded(Generation own, Generation later) {}
                 });
     }
 
@@ -132,9 +132,9 @@ class RollbackGuardTest {
 
     @Test
     void groupsOfOtherMembersAreReadBack() {
-        Map<StoreId, Groups> heard = new TreeMap<>();
-        heard.put(OTHER, new Groups(new Life(7, -3), 10, 1L << 50, 9));
-        heard.put(SELF, Groups.begun(new Life(1, 2), 5));
+        Map<DiskId, SyncedGroups> heard = new TreeMap<>();
+        heard.put(OTHER, new SyncedGroups(new Generation(7, -3), 10, 1L << 50, 9));
+        heard.put(SELF, SyncedGroups.begun(new Generation(1, 2), 5));
 
         assertThat(RollbackGuard.decoded(RollbackGuard.encoded(heard))).isEqualTo(heard);
         assertThat(RollbackGuard.decoded(RollbackGuard.encoded(Map.of()))).isEmpty();

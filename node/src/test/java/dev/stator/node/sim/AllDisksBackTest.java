@@ -9,7 +9,7 @@ import dev.stator.node.message.Condition;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
-import dev.stator.node.rollback.DoubtAdvice;
+import dev.stator.node.rollback.QuarantineAdvice;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
@@ -96,7 +96,7 @@ class AllDisksBackTest {
                         .as(node + " of " + name)
                         .isEqualTo(node != newest);
                 if (node != newest) {
-                    assertThat(DoubtAdvice.of(
+                    assertThat(QuarantineAdvice.of(
                                             node.kernel().view().orElseThrow(),
                                             order.stream().map(SimNode::id).collect(Collectors.toSet()),
                                             cluster.swarm().settings.writeQuorum())
@@ -118,7 +118,7 @@ class AllDisksBackTest {
         }
 
         /** Returns the expected advice. It depends on the partition of this node that has the most owners in doubt. */
-        private DoubtAdvice.Then advice(SimNode node, SimNode newest) {
+        private QuarantineAdvice.Action advice(SimNode node, SimNode newest) {
             long worst = cluster.ring().placements().stream()
                     .filter(placement -> placement.owners().contains(node.id()))
                     .mapToLong(placement -> placement.owners().stream()
@@ -127,8 +127,8 @@ class AllDisksBackTest {
                     .max()
                     .orElse(1);
             return worst < cluster.swarm().settings.writeQuorum()
-                    ? DoubtAdvice.Then.MAKE_NEW
-                    : DoubtAdvice.Then.WAIT_FOR_HUMAN;
+                    ? QuarantineAdvice.Action.MAKE_NEW
+                    : QuarantineAdvice.Action.WAIT_FOR_HUMAN;
         }
 
         private void serveAgain(List<SimNode> order) {

@@ -6,13 +6,13 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -106,7 +106,7 @@ final class Cluster {
      * perhaps on a disk that has been lost or damaged.
      */
     int copiesSince(Operation operation, Predicate<DottedSet> hasWrite) {
-        Set<StoreId> stores = new HashSet<>(); // a store with a copied disk counts once
+        Set<DiskId> stores = new HashSet<>(); // a store with a copied disk counts once
         for (SimNode node : nodes) {
             for (Table table : Table.values()) {
                 StoredRecord record = node.disk().acknowledged(table, operation.key());
@@ -153,7 +153,7 @@ final class Cluster {
     }
 
     /** Returns the node of a store, or the first of its two nodes if the disk was copied. */
-    SimNode node(StoreId id) {
+    SimNode node(DiskId id) {
         return nodes.get((int) id.low() - 1);
     }
 
@@ -188,8 +188,7 @@ final class Cluster {
         nodes.forEach(SimNode::start);
         List<Placement> placements = new ArrayList<>();
         for (int p = 0; p < swarm.settings.partitions(); p++) {
-            List<StoreId> order =
-                    chance.shuffled(nodes.stream().map(SimNode::id).toList());
+            List<DiskId> order = chance.shuffled(nodes.stream().map(SimNode::id).toList());
             placements.add(Placement.stable(1, order.subList(0, swarm.settings.factor())));
         }
         publish(placements, null);

@@ -1,7 +1,7 @@
 package dev.stator.node.sim;
 
 import dev.stator.node.message.DiskState;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.KeyState;
@@ -9,8 +9,8 @@ import dev.stator.node.version.Mark;
 import dev.stator.node.version.Version;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -96,14 +96,14 @@ final class Convergence {
     private void compareMembers(SimNode node, List<String> differences) {
         ClusterView view = node.kernel().view().orElseThrow();
         for (MemberSeen seen : node.kernel().members()) {
-            StoreId store = seen.record().store();
+            DiskId store = seen.record().store();
             if (cluster.node(store).isRestored() && view.disk(store) != DiskState.IN_DOUBT) {
                 differences.add(node + " does not know that " + cluster.node(store) + " is in doubt");
             }
             if (cluster.node(store).isLost()) {
                 continue;
             }
-            Life own = cluster.node(store).gossipLife();
+            Generation own = cluster.node(store).gossipLife();
             if (!view.isReachable(store) || !seen.record().life().equals(own)) {
                 differences.add(node + " sees " + cluster.node(store) + " as " + view.standing(store) + " in life "
                         + seen.record().life() + ", it lives in " + own);

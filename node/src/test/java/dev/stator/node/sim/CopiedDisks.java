@@ -3,11 +3,11 @@ package dev.stator.node.sim;
 import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class CopiedDisks implements Checker {
     /** The time at which a serving life first heard from a peer. */
     private record FirstContact(int life, long heardAt) {}
 
-    private record Route(SimNode from, StoreId to) {}
+    private record Route(SimNode from, DiskId to) {}
 
     private record Connection(SimNode to, int fromLife, int toLife) {}
 
@@ -80,7 +80,7 @@ final class CopiedDisks implements Checker {
     }
 
     /** Returns the process that receives this node's messages to the store. */
-    SimNode at(SimNode from, StoreId store) {
+    SimNode at(SimNode from, DiskId store) {
         SimNode first = cluster.node(store);
         Pair pair = pairOf(first);
         if (pair == null || from == pair.first() || from == pair.second()) {
@@ -125,7 +125,7 @@ final class CopiedDisks implements Checker {
     }
 
     /** The process has heard of a later life of its store. It ends, and starts again later. */
-    void superseded(SimNode node, Life own, Life later) {
+    void superseded(SimNode node, Generation own, Generation later) {
         if (pairOf(node) == null || !later.isAfter(own)) {
             cluster.history()
                     .violated("only a copied store has two lives", node + " has " + own + " and heard of " + later);
@@ -151,7 +151,7 @@ final class CopiedDisks implements Checker {
     }
 
     /** The node hears of a life of its store, by gossip or in a handshake. */
-    void learnLife(SimNode node, Life life) {
+    void learnLife(SimNode node, Generation life) {
         if (pairOf(node) == null || !isServing(node)) {
             return;
         }
@@ -170,7 +170,7 @@ final class CopiedDisks implements Checker {
         return contact;
     }
 
-    private void expectEnd(SimNode node, Life heard) {
+    private void expectEnd(SimNode node, Generation heard) {
         long paused = node.pausedNanos();
         cluster.history().count("told of a later life");
         node.after(END_NANOS, () -> {

@@ -1,11 +1,11 @@
 package dev.stator.node.sim;
 
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.ring.Key;
 import dev.stator.ring.RingState;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ final class Fences implements Checker {
             Asked asked =
                     exchanges.computeIfAbsent(new Exchange(from, to, request.id()), any -> new Asked(fence.epoch()));
             asked.mayBeServed |= mayServe(to, request.fence(), request.key());
-        } else if (message instanceof TreeRequest request) {
+        } else if (message instanceof MerkleRequest request) {
             Fence fence = request.fence();
             boolean mayBeAnswered = mayServe(to, fence, request.partition());
             trees.merge(new Exchange(from, to, request.id()), mayBeAnswered, Boolean::logicalOr);

@@ -3,8 +3,8 @@ package dev.stator.node.sim;
 import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
-import dev.stator.node.message.Life;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SessionGenerations;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +38,11 @@ final class Handshakes {
         if (now - checkedAt.getOrDefault(connection, now - PING_NANOS) < PING_NANOS) {
             return true;
         }
-        SessionLives said = from.kernel().lives(to.id());
-        SessionLives own = to.kernel().lives(from.id());
+        SessionGenerations said = from.kernel().lives(to.id());
+        SessionGenerations own = to.kernel().lives(from.id());
         boolean isHeardBack = cluster.network().isOpen(to, from);
         own.news(said).ifPresent(later -> announce(to, later));
-        Optional<Life> refused = own.refusal(said);
+        Optional<Generation> refused = own.refusal(said);
         if (refused.isPresent()) {
             cluster.history().count("connection refused for a later life");
             if (isHeardBack) {
@@ -63,7 +63,7 @@ final class Handshakes {
         return true;
     }
 
-    private void announce(SimNode node, Life later) {
+    private void announce(SimNode node, Generation later) {
         cluster.trace().note("told-of-later-life", node.index(), node.life(), later);
         cluster.copies().learnLife(node, later);
         node.kernel().heardOfOwn(later);

@@ -5,11 +5,11 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.change.Limits;
 import dev.stator.ring.change.RingChange;
-import dev.stator.ring.change.StoreReport;
 import dev.stator.ring.change.Target;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +29,8 @@ final class Planner {
 
     private final Cluster cluster;
     private final Chance chance;
-    private final Map<StoreId, Long> heard = new HashMap<>();
-    private final Map<StoreId, Integer> weights = new HashMap<>(); // of the wanted nodes
+    private final Map<DiskId, Long> heard = new HashMap<>();
+    private final Map<DiskId, Integer> weights = new HashMap<>(); // of the wanted nodes
     private boolean isHealed;
 
     Planner(Cluster cluster, Chance chance) {
@@ -65,13 +65,13 @@ final class Planner {
             isHealed = true;
             cluster.remaining().forEach(node -> weights.put(node.id(), 100));
         }
-        Map<StoreId, StoreReport> reports = new HashMap<>();
-        Set<StoreId> silent = new HashSet<>();
-        Set<StoreId> lost = new HashSet<>();
+        Map<DiskId, DiskReport> reports = new HashMap<>();
+        Set<DiskId> silent = new HashSet<>();
+        Set<DiskId> lost = new HashSet<>();
         List<Target.Node> nodes = new ArrayList<>();
         long now = cluster.now();
         for (SimNode node : cluster.members()) {
-            StoreId store = node.id();
+            DiskId store = node.id();
             if (node.isLost()) {
                 lost.add(store);
                 continue;
@@ -101,16 +101,16 @@ final class Planner {
         }
     }
 
-    private static StoreReport report(Kernel kernel) {
+    private static DiskReport report(Kernel kernel) {
         dev.stator.node.kernel.TransferReport report = kernel.report();
         Optional<ClusterView> view = kernel.view();
         DiskState disk = view.map(seen -> seen.disk(seen.self())).orElse(DiskState.OK);
-        return new StoreReport(
+        return new DiskReport(
                 report.settled() == 0 ? RingEpoch.NONE : new RingEpoch(report.settled()),
                 Set.copyOf(report.unfilled()),
                 report.isSealed(),
                 report.hintsTotal(),
                 kernel.inDoubt().isPresent(),
-                StoreReport.Disk.valueOf(disk.name()));
+                DiskReport.Disk.valueOf(disk.name()));
     }
 }

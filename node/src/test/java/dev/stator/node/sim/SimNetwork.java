@@ -8,8 +8,8 @@ import dev.stator.node.message.Message;
 import dev.stator.node.message.Request;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.wire.WireTrip;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,7 +125,7 @@ final class SimNetwork {
         all.forEach(Runnable::run);
     }
 
-    void send(SimNode from, StoreId to, Message message) {
+    void send(SimNode from, DiskId to, Message message) {
         SimNode target = cluster.copies().at(from, to);
         Link link = link(from, target);
         byte[] bytes = WireTrip.packed(message);
@@ -143,7 +143,7 @@ final class SimNetwork {
         }
     }
 
-    int roundTripMillis(SimNode from, StoreId to) {
+    int roundTripMillis(SimNode from, DiskId to) {
         SimNode target = cluster.copies().at(from, to);
         return (int) ((link(from, target).distanceNanos + link(target, from).distanceNanos) / MILLIS);
     }

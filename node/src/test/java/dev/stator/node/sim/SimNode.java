@@ -9,7 +9,7 @@ import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
 import dev.stator.node.port.BackgroundBudget;
@@ -23,8 +23,8 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.rollback.DiskHistory;
 import dev.stator.node.rollback.GatedNetwork;
 import dev.stator.node.view.MemberSeen;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,7 +40,7 @@ final class SimNode {
 
     private final Cluster cluster;
     private final int index;
-    private final StoreId id;
+    private final DiskId id;
     private final Chance chance;
     private final SimDisk disk;
     private SimClock clock;
@@ -60,10 +60,10 @@ final class SimNode {
     private final List<Runnable> onResume = new ArrayList<>();
 
     SimNode(Cluster cluster, int index, Chance chance) {
-        this(cluster, index, new StoreId(0, index + 1), chance);
+        this(cluster, index, new DiskId(0, index + 1), chance);
     }
 
-    private SimNode(Cluster cluster, int index, StoreId id, Chance chance) {
+    private SimNode(Cluster cluster, int index, DiskId id, Chance chance) {
         this.cluster = cluster;
         this.index = index;
         this.id = id;
@@ -86,7 +86,7 @@ final class SimNode {
         return index;
     }
 
-    StoreId id() {
+    DiskId id() {
         return id;
     }
 
@@ -104,7 +104,7 @@ final class SimNode {
     }
 
     /** Returns the life that the node names to its peers. */
-    Life gossipLife() {
+    Generation gossipLife() {
         return kernel().members().stream()
                 .map(MemberSeen::record)
                 .filter(record -> record.store().equals(id))
@@ -166,7 +166,7 @@ final class SimNode {
         Chance born = chance.fork("life" + life);
         Optional<RingState> ring = disk.open(() -> cluster.diskFailed(this));
         Swarm swarm = cluster.swarm();
-        List<Kernel.Seat> seats = new ArrayList<>();
+        List<Kernel.ShardOnLoop> seats = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
         Network outside = gatedNetwork.to(
                 network((to, message) -> cluster.network().send(this, to, message), to -> cluster.network()
@@ -197,12 +197,12 @@ final class SimNode {
                     copies,
                     new BackgroundPace(loop, background));
             first = first == null ? ports : first;
-            seats.add(new Kernel.Seat(new Shard(config(i), ports), loop));
+            seats.add(new Kernel.ShardOnLoop(new Shard(config(i), ports), loop));
         }
         if (first == null) {
             throw new IllegalStateException("a node needs at least one shard");
         }
-        Life begun = new Life(disk.countBoot(), born.fork("life").bits());
+        Generation begun = new Generation(disk.countBoot(), born.fork("life").bits());
         SimLoop home = loops.get(0);
         BootCounter counter = (count, durable) -> disk.raiseBoots(count, () -> home.execute(durable));
         DiskHistory past = new DiskHistory(disk.syncedGroups(), disk::syncedGroups, Optional.empty());
@@ -218,15 +218,15 @@ final class SimNode {
         cluster.network().changed(this);
     }
 
-    private static Network network(BiConsumer<StoreId, Message> sender, ToIntFunction<StoreId> roundTripMillis) {
+    private static Network network(BiConsumer<DiskId, Message> sender, ToIntFunction<DiskId> roundTripMillis) {
         return new Network() {
             @Override
-            public void send(StoreId to, Message message) {
+            public void send(DiskId to, Message message) {
                 sender.accept(to, message);
             }
 
             @Override
-            public int roundTripMillis(StoreId to) {
+            public int roundTripMillis(DiskId to) {
                 return roundTripMillis.applyAsInt(to);
             }
         };
@@ -415,7 +415,7 @@ final class SimNode {
         }
 
         @Override
-        public void superseded(Life own, Life later) {
+        public void superseded(Generation own, Generation later) {
             cluster.copies().superseded(SimNode.this, own, later);
         }
     }

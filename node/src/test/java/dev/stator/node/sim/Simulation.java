@@ -70,7 +70,7 @@ public final class Simulation {
         history.add(new BasicPromises(history, cluster));
         history.add(new Fences(history));
         history.add(new DiskSpace(history, cluster));
-        history.add(new StoresInDoubt(history));
+        history.add(new QuarantinedNodes(history));
         history.add(cluster.copies());
         if (swarm.isLastWriteWins()) {
             RegisterPurges purges = new RegisterPurges(history, cluster);

@@ -3,22 +3,22 @@ package dev.stator.node.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ClusterViewTest {
-    private static final StoreId SELF = new StoreId(0, 1);
-    private static final StoreId PEER = new StoreId(0, 2);
-    private static final StoreId LEFT = new StoreId(0, 3);
-    private static final StoreId REMOVED = new StoreId(0, 4);
-    private static final StoreId STRANGER = new StoreId(0, 5);
+    private static final DiskId SELF = new DiskId(0, 1);
+    private static final DiskId PEER = new DiskId(0, 2);
+    private static final DiskId LEFT = new DiskId(0, 3);
+    private static final DiskId REMOVED = new DiskId(0, 4);
+    private static final DiskId STRANGER = new DiskId(0, 5);
 
     private final ClusterView view = ClusterView.of(SELF, ring());
 
@@ -32,7 +32,7 @@ class ClusterViewTest {
 
     @Test
     void slowMarksCountUnlessMostNodesHaveThem() {
-        StoreId third = new StoreId(0, 9);
+        DiskId third = new DiskId(0, 9);
         Standing slow = new Standing(Liveness.ALIVE, true, true, DiskState.OK);
         ClusterView one = view.with(PEER, slow);
         ClusterView two = one.with(third, slow);

@@ -2,17 +2,17 @@ package dev.stator.node.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NearestFirstTest {
-    private static final StoreId A = new StoreId(0, 1);
-    private static final StoreId B = new StoreId(0, 2);
-    private static final StoreId C = new StoreId(0, 3);
+    private static final DiskId A = new DiskId(0, 1);
+    private static final DiskId B = new DiskId(0, 2);
+    private static final DiskId C = new DiskId(0, 3);
 
-    private static List<StoreId> order(int ofA, int ofB, int ofC) {
+    private static List<DiskId> order(int ofA, int ofB, int ofC) {
         return NearestFirst.order(List.of(A, B, C), Map.of(A, ofA, B, ofB, C, ofC)::get);
     }
 

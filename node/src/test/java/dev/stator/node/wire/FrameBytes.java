@@ -1,7 +1,7 @@
 package dev.stator.node.wire;
 
 import dev.stator.node.message.Message;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 
 /** Computes the length of a message's frame, for tests of other rooms. */
 public final class FrameBytes {
@@ -9,7 +9,7 @@ public final class FrameBytes {
 
     /** A ping of a connection; a pong is as long. */
     public int ofPing() {
-        Hello.writeLives(SessionLives.NONE, writer.begin(Frames.PING, 1L << 40));
+        Hello.writeLives(SessionGenerations.NONE, writer.begin(Frames.PING, 1L << 40));
         return writer.length();
     }
 

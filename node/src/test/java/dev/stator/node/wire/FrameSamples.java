@@ -7,15 +7,15 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Groups;
 import dev.stator.node.message.KeysRequest;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.message.MemberRecord;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.PurgeStep;
@@ -24,10 +24,10 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
 import dev.stator.node.message.RingVersion;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.message.Sweep;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.message.TableDigest;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
@@ -36,13 +36,13 @@ import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.TtlParameter;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -63,17 +63,17 @@ final class FrameSamples {
     private static final Key KEY = Key.of("cart/ä");
     private static final Key OTHER_KEY = Key.of("dish");
     private static final LeafSum SUM = new LeafSum(-304, 305);
-    private static final List<TreeRequest.KeySum> SUMS = List.of(new TreeRequest.KeySum(KEY, SUM));
+    private static final List<MerkleRequest.KeySum> SUMS = List.of(new MerkleRequest.KeySum(KEY, SUM));
     private static final Endpoint ENDPOINT = new Endpoint("localhost", 8443, 7000);
-    private static final Life LIFE = new Life(306, -307);
-    private static final SessionLives LIVES = new SessionLives(LIFE, new Life(308, 309));
+    private static final Generation LIFE = new Generation(306, -307);
+    private static final SessionGenerations LIVES = new SessionGenerations(LIFE, new Generation(308, 309));
     private static final byte[] BYTES = {0, -1, 'v'};
     private static final KeyState STATE = state();
     private static final List<Reply.KeyRecord> RECORDS = List.of(new Reply.KeyRecord(KEY, STATE));
 
-    record Ping(SessionLives lives) {}
+    record Ping(SessionGenerations lives) {}
 
-    record Pong(SessionLives lives) {}
+    record Pong(SessionGenerations lives) {}
 
     private final Map<String, Object> samples = new TreeMap<>();
 
@@ -96,7 +96,7 @@ final class FrameSamples {
         add(new Welcome(store(2), -400, LIVES, 1, 60_000));
         addEach(
                 Refusal.Reason.values(),
-                reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? LIFE : Life.UNKNOWN));
+                reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? LIFE : Generation.UNKNOWN));
         add(new Ping(LIVES));
         add(new Pong(LIVES));
     }
@@ -139,16 +139,16 @@ final class FrameSamples {
     }
 
     private void partitions() {
-        add(new TreeRequest.CompareLeaves(ID, FENCE, 400, SUM));
-        add(new TreeRequest.CompareKeys(ID, FENCE, 400, 41, Optional.empty(), Optional.of(OTHER_KEY), SUMS, true));
+        add(new MerkleRequest.CompareLeaves(ID, FENCE, 400, SUM));
+        add(new MerkleRequest.CompareKeys(ID, FENCE, 400, 41, Optional.empty(), Optional.of(OTHER_KEY), SUMS, true));
         add(
                 "arc",
-                new TreeRequest.CompareKeys(
+                new MerkleRequest.CompareKeys(
                         ID, FENCE, 400, 41, Optional.of(Arc.of(402, 512)), Optional.of(OTHER_KEY), SUMS, true));
-        add(new TreeRequest.CompareParts(ID, FENCE, 400, Arc.of(401, 512), true));
-        add(new TreeRequest.ComparePast(ID, FENCE, 400, KEY, SUM, STATE.known(), true));
-        add(new TreeRequest.CompareTombstones(ID, FENCE, 400, 0, PurgeStep.COMPARE, SUMS));
-        addEach(PurgeStep.values(), step -> new TreeRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
+        add(new MerkleRequest.CompareParts(ID, FENCE, 400, Arc.of(401, 512), true));
+        add(new MerkleRequest.ComparePast(ID, FENCE, 400, KEY, SUM, STATE.known(), true));
+        add(new MerkleRequest.CompareTombstones(ID, FENCE, 400, 0, PurgeStep.COMPARE, SUMS));
+        addEach(PurgeStep.values(), step -> new MerkleRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
         add(new PageRequest(ID, FENCE, 400, Optional.empty()));
         add(new KeysRequest(ID, FENCE, 400, 401, Optional.of(KEY), Optional.of(OTHER_KEY), 402, true));
         add("hints", new KeysRequest(ID, FENCE, 400, 1, Optional.of(KEY), Optional.empty(), 402, true).forHints());
@@ -252,10 +252,10 @@ final class FrameSamples {
                 new Profile(ENDPOINT, disk),
                 new RingVersion(321, -322),
                 new Sweep(324, 323),
-                new Groups(new Life(325, 326), 327, 328, 329));
+                new SyncedGroups(new Generation(325, 326), 327, 328, 329));
     }
 
-    private static StoreId store(int number) {
-        return new StoreId(330, number);
+    private static DiskId store(int number) {
+        return new DiskId(330, number);
     }
 }

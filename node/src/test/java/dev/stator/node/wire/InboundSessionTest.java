@@ -2,24 +2,24 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.kernel.GenerationControl;
 import dev.stator.node.kernel.Inbox;
-import dev.stator.node.kernel.LifeControl;
 import dev.stator.node.kernel.RingControl;
 import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.Fence;
-import dev.stator.node.message.Life;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.port.Clock;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the accepting end without sockets or TLS; the clock stands still until a test moves it. */
 final class InboundSessionTest {
-    private static final StoreId SELF = new StoreId(1, 1);
-    private static final StoreId CALLER = new StoreId(1, 2);
-    private static final StoreId OUTCAST = new StoreId(1, 3);
+    private static final DiskId SELF = new DiskId(1, 1);
+    private static final DiskId CALLER = new DiskId(1, 2);
+    private static final DiskId OUTCAST = new DiskId(1, 3);
     private static final Endpoint ENDPOINT = new Endpoint("127.0.0.1", 1, 2);
 
     private final List<Message> delivered = new ArrayList<>();
@@ -45,7 +45,7 @@ final class InboundSessionTest {
     private long nowMillis = 50_000;
     private long callersMillis = 3;
     private Optional<RuntimeException> inboxThrows = Optional.empty();
-    private Set<StoreId> removed = Set.of(OUTCAST);
+    private Set<DiskId> removed = Set.of(OUTCAST);
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
     @AfterEach
@@ -378,12 +378,12 @@ final class InboundSessionTest {
         }
     }
 
-    private ByteBuf hello(StoreId from) {
+    private ByteBuf hello(DiskId from) {
         return frame(hello("c", from, SELF));
     }
 
-    private static Hello hello(String cluster, StoreId from, StoreId to) {
-        return new Hello(Hello.PROTOCOL, cluster, from, to, 5, 0, ENDPOINT, SessionLives.NONE);
+    private static Hello hello(String cluster, DiskId from, DiskId to) {
+        return new Hello(Hello.PROTOCOL, cluster, from, to, 5, 0, ENDPOINT, SessionGenerations.NONE);
     }
 
     private ByteBuf frame(Hello hello) {
@@ -400,7 +400,7 @@ final class InboundSessionTest {
 
     private ByteBuf ping() {
         FrameWriter frame = new FrameWriter();
-        Hello.writeLives(SessionLives.NONE, frame.begin(Frames.PING, callersMillis));
+        Hello.writeLives(SessionGenerations.NONE, frame.begin(Frames.PING, callersMillis));
         return bytes(frame);
     }
 
@@ -417,7 +417,7 @@ final class InboundSessionTest {
     private InboundSession session(boolean isCertified) {
         Inbox inbox = new Inbox() {
             @Override
-            public void receive(StoreId from, Message message) {
+            public void receive(DiskId from, Message message) {
                 inboxThrows.ifPresent(problem -> {
                     throw problem;
                 });
@@ -426,26 +426,26 @@ final class InboundSessionTest {
             }
 
             @Override
-            public void reachable(StoreId store, boolean reachable) {}
+            public void reachable(DiskId store, boolean reachable) {}
         };
-        LifeControl lives = new LifeControl() {
+        GenerationControl lives = new GenerationControl() {
             @Override
-            public SessionLives lives(StoreId other) {
-                return SessionLives.NONE;
+            public SessionGenerations lives(DiskId other) {
+                return SessionGenerations.NONE;
             }
 
             @Override
-            public void heardOfOwn(Life later) {}
+            public void heardOfOwn(Generation later) {}
         };
         RingControl ring = new RingControl() {
             @Override
             public Optional<RingState> ring() {
                 Member self = new Member(SELF, "n1", "z", 1, Member.State.ACTIVE, ENDPOINT);
-                return Optional.of(TestStore.ring("c", 1, List.of(self), removed));
+                return Optional.of(TestNode.ring("c", 1, List.of(self), removed));
             }
 
             @Override
-            public Optional<Endpoint> endpointOf(StoreId store) {
+            public Optional<Endpoint> endpointOf(DiskId store) {
                 return Optional.empty();
             }
 
@@ -469,7 +469,7 @@ final class InboundSessionTest {
             }
         };
         WireContext wire = new WireContext(
-                new LocalStore("c", SELF, ENDPOINT), WireSettings.DEFAULTS, clock, counts, new OncePerPeer());
+                new LocalNode("c", SELF, ENDPOINT), WireSettings.DEFAULTS, clock, counts, new OncePerPeer());
         InboundContext node = new InboundContext(
                 List.of(channel.eventLoop()),
                 inbox,

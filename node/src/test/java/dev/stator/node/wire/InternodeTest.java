@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Profile;
@@ -20,11 +20,11 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.testkit.Relay;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -51,7 +51,7 @@ final class InternodeTest {
 
     private final Path directory;
     private final TestAuthority authority = new TestAuthority("internode");
-    private final List<TestStore> stores = new ArrayList<>();
+    private final List<TestNode> stores = new ArrayList<>();
 
     InternodeTest(@TempDir Path directory) {
         this.directory = directory;
@@ -59,7 +59,7 @@ final class InternodeTest {
 
     @AfterEach
     void stop() {
-        for (TestStore store : stores) {
+        for (TestNode store : stores) {
             store.close();
             assertThat(store.bugs).isEmpty();
         }
@@ -67,8 +67,8 @@ final class InternodeTest {
 
     @Test
     void twoStoresExchangeMessagesInOrder() throws Exception {
-        TestStore one = start(1);
-        TestStore two = start(2);
+        TestNode one = start(1);
+        TestNode two = start(2);
         introduce(one, two);
         List<Message> sent = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
@@ -79,7 +79,7 @@ final class InternodeTest {
         two.send(0, one.id, new Reply.Same(new RequestId(7)));
 
         for (Message message : sent) {
-            TestStore.Arrival arrival = two.nextArrival();
+            TestNode.Arrival arrival = two.nextArrival();
             assertThat(arrival.from()).isEqualTo(one.id);
             assertThat(arrival.message()).extracting("id").isEqualTo(((Request) message).id());
         }
@@ -88,14 +88,14 @@ final class InternodeTest {
 
     @Test
     void messagesOfAShardArriveOnThatShardsLoop() throws Exception {
-        TestStore one = start(1, 3, D, CLUSTER, authority);
-        TestStore two = start(2, 3, D, CLUSTER, authority);
+        TestNode one = start(1, 3, D, CLUSTER, authority);
+        TestNode two = start(2, 3, D, CLUSTER, authority);
         introduce(one, two);
 
         for (int shard = 0; shard < 3; shard++) {
             one.send(shard, two.id, read(shard));
 
-            TestStore.Arrival arrival = two.nextArrival();
+            TestNode.Arrival arrival = two.nextArrival();
             assertThat(arrival.message()).extracting("id").isEqualTo(new RequestId(shard));
             assertThat(arrival.thread()).isEqualTo(two.threadOf(shard));
         }
@@ -103,10 +103,10 @@ final class InternodeTest {
 
     @Test
     void nodesWithAndWithoutEpollExchangeMessages() throws Exception {
-        TestStore one = start(1);
-        TestStore two = new TestStore(
+        TestNode one = start(1);
+        TestNode two = new TestNode(
                 CLUSTER,
-                new StoreId(9, 2),
+                new DiskId(9, 2),
                 authority.issue(directory.resolve("n2"), "stator://" + CLUSTER + "/node"),
                 2,
                 D,
@@ -124,8 +124,8 @@ final class InternodeTest {
 
     @Test
     void storesWithDifferentNumbersOfShardsExchangeMessages() throws Exception {
-        TestStore one = start(1, 3, D, CLUSTER, authority);
-        TestStore two = start(2, 2, D, CLUSTER, authority);
+        TestNode one = start(1, 3, D, CLUSTER, authority);
+        TestNode two = start(2, 2, D, CLUSTER, authority);
         introduce(one, two);
 
         for (int shard = 0; shard < 3; shard++) {
@@ -136,8 +136,8 @@ final class InternodeTest {
 
     @Test
     void messageOverTheFrameLimitIsDropped() throws Exception {
-        TestStore one = start(1, 1, LARGE_FRAMES, CLUSTER, authority);
-        TestStore two = start(2, 1, LARGE_FRAMES, CLUSTER, authority);
+        TestNode one = start(1, 1, LARGE_FRAMES, CLUSTER, authority);
+        TestNode two = start(2, 1, LARGE_FRAMES, CLUSTER, authority);
         introduce(one, two);
         Request.Write large = write(16 << 20);
 
@@ -152,11 +152,11 @@ final class InternodeTest {
 
     @Test
     void storeOfAnotherClusterIsRefusedAtBothEnds() throws Exception {
-        TestStore one = start(1);
-        TestStore stranger = start(2, 1, D, "c2", authority);
+        TestNode one = start(1);
+        TestNode stranger = start(2, 1, D, "c2", authority);
 
-        one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), stranger.member()), Set.of()));
-        stranger.knows(TestStore.ring("c2", 1, List.of(stranger.member(), one.member()), Set.of()));
+        one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), stranger.member()), Set.of()));
+        stranger.knows(TestNode.ring("c2", 1, List.of(stranger.member(), one.member()), Set.of()));
 
         one.awaitReach(stranger.id, false);
         stranger.awaitReach(one.id, false);
@@ -169,9 +169,9 @@ final class InternodeTest {
 
     @Test
     void storeWithACertificateOfAnotherAuthorityIsRefused() throws Exception {
-        TestStore one = start(1);
-        TestStore forger = start(2, 1, D, CLUSTER, new TestAuthority("internode"));
-        RingState ring = TestStore.ring(CLUSTER, 1, List.of(one.member(), forger.member()), Set.of());
+        TestNode one = start(1);
+        TestNode forger = start(2, 1, D, CLUSTER, new TestAuthority("internode"));
+        RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), forger.member()), Set.of());
 
         one.knows(ring);
         forger.knows(ring);
@@ -184,10 +184,10 @@ final class InternodeTest {
 
     @Test
     void storeAtAReusedAddressRefusesMessagesForTheFormerOne() throws Exception {
-        TestStore one = start(1);
-        TestStore tenant = start(2);
-        TestStore former = start(3);
-        RingState ring = TestStore.ring(CLUSTER, 1, List.of(one.member(), former.member(tenant.port())), Set.of());
+        TestNode one = start(1);
+        TestNode tenant = start(2);
+        TestNode former = start(3);
+        RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), former.member(tenant.port())), Set.of());
 
         one.knows(ring);
         one.awaitReach(former.id, false);
@@ -200,11 +200,11 @@ final class InternodeTest {
 
     @Test
     void removedStoreIsRefused() throws Exception {
-        TestStore one = start(1);
-        TestStore removed = start(2);
-        one.knows(TestStore.ring(CLUSTER, 2, List.of(one.member()), Set.of(removed.id)));
+        TestNode one = start(1);
+        TestNode removed = start(2);
+        one.knows(TestNode.ring(CLUSTER, 2, List.of(one.member()), Set.of(removed.id)));
 
-        removed.knows(TestStore.ring(CLUSTER, 1, List.of(removed.member(), one.member()), Set.of()));
+        removed.knows(TestNode.ring(CLUSTER, 1, List.of(removed.member(), one.member()), Set.of()));
 
         removed.awaitReach(one.id, false);
         one.awaitCount(WireEvent.REFUSED_REMOVED, 1);
@@ -212,19 +212,19 @@ final class InternodeTest {
 
     @Test
     void nodeReconnectsToAStoreThatReturns() throws Exception {
-        TestStore one = start(1);
-        TestStore two = start(2);
+        TestNode one = start(1);
+        TestNode two = start(2);
         introduce(one, two);
         int port = two.port();
 
         two.close();
         one.awaitReach(two.id, false);
         one.send(0, two.id, read(1)); // the message is lost
-        TestStore back = start(2, 1, D, CLUSTER, authority, port);
+        TestNode back = start(2, 1, D, CLUSTER, authority, port);
         one.awaitReach(two.id, true);
         one.send(0, two.id, read(2));
 
-        TestStore.Arrival arrival = back.nextArrival();
+        TestNode.Arrival arrival = back.nextArrival();
         while (!((Request) arrival.message()).id().equals(new RequestId(2))) { // the first may have been kept for it
             arrival = back.nextArrival();
         }
@@ -243,24 +243,24 @@ final class InternodeTest {
                 3_600_000, // the store would not dial again during this test
                 3_600_000,
                 D.idleMillisMax());
-        TestStore one = start(1, 1, slow, CLUSTER, authority);
-        TestStore two = start(2);
+        TestNode one = start(1, 1, slow, CLUSTER, authority);
+        TestNode two = start(2);
         introduce(one, two);
         two.close();
         one.awaitReach(two.id, false);
 
-        TestStore back = start(2, 1, D, CLUSTER, authority, two.port());
-        back.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), back.member()), Set.of()));
+        TestNode back = start(2, 1, D, CLUSTER, authority, two.port());
+        back.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), back.member()), Set.of()));
 
         one.awaitReach(two.id, true);
     }
 
     @Test
     void unansweredPingsEndAConnection() throws Exception {
-        TestStore one = start(1, 1, FREQUENT_PINGS, CLUSTER, authority);
-        TestStore two = start(2);
+        TestNode one = start(1, 1, FREQUENT_PINGS, CLUSTER, authority);
+        TestNode two = start(2);
         try (Relay relay = Relay.before(two.port())) {
-            one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member(relay.port())), Set.of()));
+            one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member(relay.port())), Set.of()));
             one.awaitReach(two.id, true);
 
             relay.hold();
@@ -273,10 +273,10 @@ final class InternodeTest {
 
     @Test
     void storeThatAcceptsAndNeverAnswersIsOutOfReach() throws Exception {
-        TestStore one = start(1);
-        TestStore two = start(2);
+        TestNode one = start(1);
+        TestNode two = start(2);
         try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member(paused.getLocalPort())), Set.of()));
+            one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member(paused.getLocalPort())), Set.of()));
 
             one.awaitReach(two.id, false);
         }
@@ -284,10 +284,10 @@ final class InternodeTest {
 
     @Test
     void checkFindsAQuietConnectionBroken() throws Exception {
-        TestStore one = start(1, 1, FREQUENT_PINGS, CLUSTER, authority);
-        TestStore two = start(2);
+        TestNode one = start(1, 1, FREQUENT_PINGS, CLUSTER, authority);
+        TestNode two = start(2);
         try (Relay relay = Relay.before(two.port())) {
-            one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member(relay.port())), Set.of()));
+            one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member(relay.port())), Set.of()));
             one.awaitReach(two.id, true);
             one.awaitCount(WireEvent.BYTES_SENT, 1); // the first ping
             one.send(0, two.id, new RingMessage.Pull(0));
@@ -303,11 +303,11 @@ final class InternodeTest {
 
     @Test
     void slowReaderFillsItsOwnQueueAndNoOther() throws Exception {
-        TestStore one = start(1, 1, NO_PINGS, CLUSTER, authority);
-        TestStore slow = start(2, 1, NO_PINGS, CLUSTER, authority);
-        TestStore fast = start(3, 1, NO_PINGS, CLUSTER, authority);
+        TestNode one = start(1, 1, NO_PINGS, CLUSTER, authority);
+        TestNode slow = start(2, 1, NO_PINGS, CLUSTER, authority);
+        TestNode fast = start(3, 1, NO_PINGS, CLUSTER, authority);
         try (Relay relay = Relay.before(slow.port())) {
-            one.knows(TestStore.ring(
+            one.knows(TestNode.ring(
                     CLUSTER, 1, List.of(one.member(), slow.member(relay.port()), fast.member()), Set.of()));
             one.awaitReach(slow.id, true);
             one.awaitReach(fast.id, true);
@@ -328,10 +328,10 @@ final class InternodeTest {
 
     @Test
     void gossipGoesAheadOfQueuedData() throws Exception { // PROTOCOL §5: never starved
-        TestStore one = start(1, 1, LARGE_FRAMES, CLUSTER, authority);
-        TestStore slow = start(2, 1, LARGE_FRAMES, CLUSTER, authority);
+        TestNode one = start(1, 1, LARGE_FRAMES, CLUSTER, authority);
+        TestNode slow = start(2, 1, LARGE_FRAMES, CLUSTER, authority);
         try (Relay relay = Relay.before(slow.port())) {
-            one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), slow.member(relay.port())), Set.of()));
+            one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), slow.member(relay.port())), Set.of()));
             one.awaitReach(slow.id, true);
             relay.hold();
             Request.Write chunk = write(512 << 10);
@@ -357,14 +357,14 @@ final class InternodeTest {
 
     @Test
     void storeIsDialledAtTheAddressThatItCalledFrom() throws Exception {
-        TestStore one = start(1);
-        TestStore moved = start(2);
+        TestNode one = start(1);
+        TestNode moved = start(2);
         Member stale =
                 new Member(moved.id, "n2", "z", 100, Member.State.ACTIVE, new Endpoint("127.0.0.2", 1, moved.port()));
-        one.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), stale), Set.of()));
+        one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), stale), Set.of()));
         one.awaitReach(moved.id, false);
 
-        moved.knows(TestStore.ring(CLUSTER, 1, List.of(one.member(), moved.member()), Set.of()));
+        moved.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), moved.member()), Set.of()));
 
         one.awaitReach(moved.id, true);
     }
@@ -381,22 +381,22 @@ final class InternodeTest {
                 D.redialMillisMin(),
                 D.redialMillisMax(),
                 1);
-        TestStore one = start(1, 1, brief, CLUSTER, authority);
-        TestStore two = start(2);
-        RingState ring = TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of());
+        TestNode one = start(1, 1, brief, CLUSTER, authority);
+        TestNode two = start(2);
+        RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of());
         one.knows(ring);
         one.awaitReach(two.id, true);
 
-        one.knows(TestStore.ring(CLUSTER, 2, List.of(one.member()), Set.of()));
+        one.knows(TestNode.ring(CLUSTER, 2, List.of(one.member()), Set.of()));
 
         one.awaitCount(WireEvent.IDLE_CLOSED, 1);
     }
 
     @Test
     void storeThatSharesNoPartitionIsDialledForMessages() throws Exception {
-        TestStore one = start(1, 2, D, CLUSTER, authority);
-        TestStore two = start(2);
-        RingState ring = TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of(), 1);
+        TestNode one = start(1, 2, D, CLUSTER, authority);
+        TestNode two = start(2);
+        RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of(), 1);
         one.knows(ring);
         two.knows(ring);
 
@@ -411,16 +411,16 @@ final class InternodeTest {
         stores.remove(two);
         one.awaitReach(two.id, false); // before a message is lost
 
-        TestStore again = start(2, 1, D, CLUSTER, authority, port);
+        TestNode again = start(2, 1, D, CLUSTER, authority, port);
         again.knows(ring);
         one.awaitReach(two.id, true);
     }
 
     @Test
     void storeWithoutARingAnswersItsCaller() throws Exception {
-        TestStore one = start(1);
-        TestStore blank = start(2);
-        one.knows(TestStore.ring(CLUSTER, 4, List.of(one.member(), blank.member()), Set.of()));
+        TestNode one = start(1);
+        TestNode blank = start(2);
+        one.knows(TestNode.ring(CLUSTER, 4, List.of(one.member(), blank.member()), Set.of()));
         one.awaitReach(blank.id, true);
 
         one.send(0, blank.id, new RingMessage.Announce(4, 1));
@@ -432,27 +432,27 @@ final class InternodeTest {
 
     @Test
     void messageToAStoreWithoutAKnownAddressIsDropped() throws Exception {
-        TestStore one = start(1);
+        TestNode one = start(1);
 
-        one.send(0, new StoreId(5, 5), read(1));
+        one.send(0, new DiskId(5, 5), read(1));
 
         one.awaitCount(WireEvent.DIAL_FAILED, 1);
         one.awaitCount(WireEvent.DROPPED_UNREACHABLE, 1);
     }
 
-    private TestStore start(int number) {
+    private TestNode start(int number) {
         return start(number, 1, D, CLUSTER, authority);
     }
 
-    private TestStore start(int number, int shards, WireSettings settings, String cluster, TestAuthority signer) {
+    private TestNode start(int number, int shards, WireSettings settings, String cluster, TestAuthority signer) {
         return start(number, shards, settings, cluster, signer, 0);
     }
 
-    private TestStore start(
+    private TestNode start(
             int number, int shards, WireSettings settings, String cluster, TestAuthority signer, int port) {
-        TestStore store = new TestStore(
+        TestNode store = new TestNode(
                 cluster,
-                new StoreId(9, number),
+                new DiskId(9, number),
                 signer.issue(directory.resolve("n" + number), "stator://" + cluster + "/node"),
                 shards,
                 settings,
@@ -461,8 +461,8 @@ final class InternodeTest {
         return store;
     }
 
-    private static void introduce(TestStore one, TestStore two) throws InterruptedException {
-        RingState ring = TestStore.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of());
+    private static void introduce(TestNode one, TestNode two) throws InterruptedException {
+        RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of());
         one.knows(ring);
         two.knows(ring);
         one.awaitReach(two.id, true);
@@ -486,9 +486,9 @@ final class InternodeTest {
         return new Request.Read(new RequestId(number), new Fence(1, 1), Key.of("k" + number), 60_000, 0);
     }
 
-    private static MemberRecord born(StoreId store) {
+    private static MemberRecord born(DiskId store) {
         Profile profile = new Profile(new Endpoint("127.0.0.1", 1, 2), DiskState.OK);
-        return MemberRecord.born(store, new Life(1, 1), profile, RingVersion.NONE);
+        return MemberRecord.born(store, new Generation(1, 1), profile, RingVersion.NONE);
     }
 
     private static Request.Write write(int bytes) {

@@ -5,11 +5,11 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.Generation;
 import dev.stator.node.message.Gossip;
-import dev.stator.node.message.Groups;
 import dev.stator.node.message.KeysRequest;
-import dev.stator.node.message.Life;
 import dev.stator.node.message.MemberRecord;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Profile;
@@ -20,8 +20,8 @@ import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
 import dev.stator.node.message.RingVersion;
 import dev.stator.node.message.Sweep;
+import dev.stator.node.message.SyncedGroups;
 import dev.stator.node.message.TableDigest;
-import dev.stator.node.message.TreeRequest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
@@ -29,13 +29,13 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,27 +103,28 @@ public final class RandomMessages {
                         id(),
                         List.of(new Reply.KeyRecord(key(), state()), new Reply.KeyRecord(key(), state())),
                         random.nextBoolean()),
-                () -> new TreeRequest.CompareTombstones(
+                () -> new MerkleRequest.CompareTombstones(
                         id(), fence(), 3, random.nextLong() | 1, oneOf(PurgeStep.values()), List.of()),
-                () -> new TreeRequest.CompareTombstones(
+                () -> new MerkleRequest.CompareTombstones(
                         id(),
                         fence(),
                         random.nextInt(1 << 20),
                         0,
                         PurgeStep.COMPARE,
-                        List.of(new TreeRequest.KeySum(key(), sum()), new TreeRequest.KeySum(key(), sum()))),
-                () -> new TreeRequest.ComparePast(
+                        List.of(new MerkleRequest.KeySum(key(), sum()), new MerkleRequest.KeySum(key(), sum()))),
+                () -> new MerkleRequest.ComparePast(
                         id(), fence(), random.nextInt(1 << 20), key(), sum(), state().known(), random.nextBoolean()),
-                () -> new TreeRequest.CompareLeaves(id(), fence(), random.nextInt(1 << 20), sum()),
-                () -> new TreeRequest.CompareParts(id(), fence(), random.nextInt(1 << 20), arc(), random.nextBoolean()),
-                () -> new TreeRequest.CompareKeys(
+                () -> new MerkleRequest.CompareLeaves(id(), fence(), random.nextInt(1 << 20), sum()),
+                () -> new MerkleRequest.CompareParts(
+                        id(), fence(), random.nextInt(1 << 20), arc(), random.nextBoolean()),
+                () -> new MerkleRequest.CompareKeys(
                         id(),
                         fence(),
                         random.nextInt(1 << 20),
                         random.nextInt(128),
                         random.nextBoolean() ? Optional.empty() : Optional.of(arc()),
                         random.nextBoolean() ? Optional.empty() : Optional.of(key()),
-                        List.of(new TreeRequest.KeySum(key(), sum()), new TreeRequest.KeySum(key(), sum())),
+                        List.of(new MerkleRequest.KeySum(key(), sum()), new MerkleRequest.KeySum(key(), sum())),
                         random.nextBoolean()),
                 () -> new RingMessage.Announce(epoch(), random.nextLong()),
                 () -> new RingMessage.Pull(epoch()),
@@ -203,7 +204,7 @@ public final class RandomMessages {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             members.add(new Member(
-                    new StoreId(random.nextLong(), i),
+                    new DiskId(random.nextLong(), i),
                     "n" + i,
                     "z" + i % 3,
                     1 + random.nextInt(400),
@@ -220,7 +221,7 @@ public final class RandomMessages {
                             members.get((p + 2) % count).id())));
         }
         return new RingState(
-                "cluster", new RingEpoch(epoch()), 3, members, placements, Set.of(new StoreId(random.nextLong(), 99)));
+                "cluster", new RingEpoch(epoch()), 3, members, placements, Set.of(new DiskId(random.nextLong(), 99)));
     }
 
     private List<MemberRecord> members() {
@@ -236,7 +237,7 @@ public final class RandomMessages {
         long adopted = random.nextInt(1 << 20);
         return new MemberRecord(
                 store(),
-                new Life(random.nextInt(1 << 20), random.nextLong()),
+                new Generation(random.nextInt(1 << 20), random.nextLong()),
                 random.nextInt(1 << 10),
                 state,
                 state == MemberRecord.State.SUSPECT ? List.of(store(), store()) : List.of(),
@@ -246,17 +247,17 @@ public final class RandomMessages {
                 groups());
     }
 
-    private Groups groups() {
+    private SyncedGroups groups() {
         long born = random.nextLong() >>> 2;
-        return new Groups(
-                new Life(random.nextInt(1 << 20), random.nextLong()),
+        return new SyncedGroups(
+                new Generation(random.nextInt(1 << 20), random.nextLong()),
                 born,
                 born + random.nextInt(1 << 20),
                 random.nextInt(1 << 20));
     }
 
-    private StoreId store() {
-        return new StoreId(random.nextLong(), random.nextLong());
+    private DiskId store() {
+        return new DiskId(random.nextLong(), random.nextLong());
     }
 
     private RequestId id() {

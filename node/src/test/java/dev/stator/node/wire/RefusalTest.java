@@ -2,12 +2,12 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.message.Life;
-import dev.stator.node.message.SessionLives;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Tests which callers a node accepts (PROTOCOL §4): other stores may reuse an address, but never a store id. */
 final class RefusalTest {
     private static final Endpoint ENDPOINT = new Endpoint("127.0.0.1", 1, 2);
-    private static final StoreId HERE = new StoreId(1, 1);
-    private static final StoreId CALLER = new StoreId(1, 2);
-    private static final StoreId OTHER = new StoreId(1, 3);
+    private static final DiskId HERE = new DiskId(1, 1);
+    private static final DiskId CALLER = new DiskId(1, 2);
+    private static final DiskId OTHER = new DiskId(1, 3);
 
     @Test
     void callerOfTheSameClusterIsAccepted() {
@@ -47,29 +47,40 @@ final class RefusalTest {
     /** A namespace that is copied with its disks and Secrets must not harm the store that it was copied from. */
     @Test
     void callerInAnotherNamespaceIsRefusedBeforeItsLifeCounts() {
-        LocalStore here = new LocalStore("cart", HERE, new Endpoint("cart-std-0.cart-nodes.shop.svc", 1, 2));
-        SessionLives later = new SessionLives(new Life(9, 9), new Life(9, 9));
+        LocalNode here = new LocalNode("cart", HERE, new Endpoint("cart-std-0.cart-nodes.shop.svc", 1, 2));
+        SessionGenerations later = new SessionGenerations(new Generation(9, 9), new Generation(9, 9));
 
-        assertThat(Refusal.of(hello("cart-std-1.cart-nodes.staging.svc", later), here, Set.of(), SessionLives.NONE))
+        assertThat(Refusal.of(
+                        hello("cart-std-1.cart-nodes.staging.svc", later), here, Set.of(), SessionGenerations.NONE))
                 .hasValueSatisfying(refusal -> assertThat(refusal.reason()).isEqualTo(Refusal.Reason.CLUSTER));
         assertThat(Refusal.of(
-                        hello("cart-std-1.cart-nodes.shop.svc", SessionLives.NONE), here, Set.of(), SessionLives.NONE))
+                        hello("cart-std-1.cart-nodes.shop.svc", SessionGenerations.NONE),
+                        here,
+                        Set.of(),
+                        SessionGenerations.NONE))
                 .isEmpty();
     }
 
-    private static Hello hello(String host, SessionLives lives) {
+    private static Hello hello(String host, SessionGenerations lives) {
         return new Hello(Hello.PROTOCOL, "cart", CALLER, HERE, 7, 0, new Endpoint(host, 1, 2), lives);
     }
 
     @Test
     void callerOfWhichALaterLifeIsKnownIsRefused() {
-        SessionLives known = new SessionLives(new Life(2, 7), new Life(5, 1));
+        SessionGenerations known = new SessionGenerations(new Generation(2, 7), new Generation(5, 1));
 
-        assertThat(refused("cart", CALLER, HERE, new SessionLives(new Life(4, 9), Life.UNKNOWN), known))
+        assertThat(refused(
+                        "cart", CALLER, HERE, new SessionGenerations(new Generation(4, 9), Generation.UNKNOWN), known))
                 .isEqualTo("LIFE");
-        assertThat(refused("cart", CALLER, HERE, new SessionLives(new Life(5, 1), Life.UNKNOWN), known))
+        assertThat(refused(
+                        "cart", CALLER, HERE, new SessionGenerations(new Generation(5, 1), Generation.UNKNOWN), known))
                 .isEqualTo("no");
-        assertThat(refused("basket", CALLER, HERE, new SessionLives(new Life(4, 9), Life.UNKNOWN), known))
+        assertThat(refused(
+                        "basket",
+                        CALLER,
+                        HERE,
+                        new SessionGenerations(new Generation(4, 9), Generation.UNKNOWN),
+                        known))
                 .as("lives of another cluster's stores are unknown")
                 .isEqualTo("CLUSTER");
     }
@@ -78,7 +89,7 @@ final class RefusalTest {
     void refusalIsReadAsItWasWritten() {
         for (Refusal refusal : List.of(
                 new Refusal(Refusal.Reason.REMOVED, "gone"),
-                new Refusal(Refusal.Reason.LIFE, "over", new Life(7, -3)))) {
+                new Refusal(Refusal.Reason.LIFE, "over", new Generation(7, -3)))) {
             ByteSink sink = new ByteSink(64);
             refusal.write(sink);
 
@@ -86,13 +97,14 @@ final class RefusalTest {
         }
     }
 
-    private static String refused(String cluster, StoreId from, StoreId to) {
-        return refused(cluster, from, to, SessionLives.NONE, SessionLives.NONE);
+    private static String refused(String cluster, DiskId from, DiskId to) {
+        return refused(cluster, from, to, SessionGenerations.NONE, SessionGenerations.NONE);
     }
 
-    private static String refused(String cluster, StoreId from, StoreId to, SessionLives theirs, SessionLives own) {
+    private static String refused(
+            String cluster, DiskId from, DiskId to, SessionGenerations theirs, SessionGenerations own) {
         Hello hello = new Hello(Hello.PROTOCOL, cluster, from, to, 7, 0, ENDPOINT, theirs);
-        return Refusal.of(hello, new LocalStore("cart", HERE, ENDPOINT), Set.of(OTHER), own)
+        return Refusal.of(hello, new LocalNode("cart", HERE, ENDPOINT), Set.of(OTHER), own)
                 .map(refusal -> refusal.reason().toString())
                 .orElse("no");
     }

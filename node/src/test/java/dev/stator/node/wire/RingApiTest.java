@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TestAuthority;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import dev.stator.ring.RingStateCodec;
-import dev.stator.ring.StoreId;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -34,7 +34,7 @@ final class RingApiTest {
     private final TestAuthority authority = new TestAuthority("internode");
 
     @AutoClose
-    private final TestStore store;
+    private final TestNode store;
 
     private final RingState ring;
 
@@ -50,8 +50,8 @@ final class RingApiTest {
                 D.redialMillisMin(),
                 D.redialMillisMax(),
                 D.idleMillisMax());
-        store = new TestStore("c", new StoreId(1, 1), files("stator://c/n1"), 1, settings, 0);
-        ring = TestStore.ring("c", 5, List.of(store.member()), Set.of());
+        store = new TestNode("c", new DiskId(1, 1), files("stator://c/n1"), 1, settings, 0);
+        ring = TestNode.ring("c", 5, List.of(store.member()), Set.of());
     }
 
     @Test
@@ -139,8 +139,8 @@ final class RingApiTest {
         HttpResponse<byte[]> put = operator(accept(store.id.toString()));
 
         assertThat(put.statusCode()).isEqualTo(204);
-        assertThat(TestStore.next(store.rollbacks)).isEqualTo("accepted " + store.id);
-        assertThat(TestStore.next(store.rollbacks)).isEqualTo("begins anew");
+        assertThat(TestNode.next(store.rollbacks)).isEqualTo("accepted " + store.id);
+        assertThat(TestNode.next(store.rollbacks)).isEqualTo("begins anew");
     }
 
     @Test

@@ -2,12 +2,12 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 final class SessionsTest {
-    private static final StoreId CALLER = new StoreId(1, 1);
+    private static final DiskId CALLER = new DiskId(1, 1);
 
     private final Sessions sessions = new Sessions();
     private final EmbeddedChannel first = new EmbeddedChannel();

@@ -60,7 +60,7 @@ public final class WireTrip {
             return new TooOld();
         }
         try {
-            Message message = Freshness.after(ageMillis, MessageCodec.read(reader.type(), body));
+            Message message = RequestAge.after(ageMillis, MessageCodec.read(reader.type(), body));
             return message == null ? new TooOld() : new Arrived(message);
         } catch (MalformedBytesException e) {
             return new NotUnderstood(String.valueOf(e.getMessage()));

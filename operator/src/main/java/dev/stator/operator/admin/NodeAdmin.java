@@ -3,9 +3,9 @@ package dev.stator.operator.admin;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.change.StoreReport;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.link.LinkReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,11 +88,11 @@ public final class NodeAdmin {
     }
 
     /** Returns the members of the ring that the node cannot reach, by its report. */
-    static Set<StoreId> unreachable(JsonNode status) {
-        Set<StoreId> unreachable = new HashSet<>();
+    static Set<DiskId> unreachable(JsonNode status) {
+        Set<DiskId> unreachable = new HashSet<>();
         for (JsonNode member : status.path("members")) {
             if (!member.path("reachable").asBoolean(true)) {
-                unreachable.add(StoreId.parse(member.path("storeId").asText()));
+                unreachable.add(DiskId.parse(member.path("storeId").asText()));
             }
         }
         return unreachable;
@@ -102,16 +102,16 @@ public final class NodeAdmin {
      * Returns the progress of the node's store with changes of the ring, by its report; empty if a part of that is
      * missing.
      */
-    public static Optional<StoreReport> storeReport(JsonNode status) {
+    public static Optional<DiskReport> storeReport(JsonNode status) {
         OptionalLong settled = count(status.path("settled"));
         Optional<Set<Integer>> unfilled = partitions(status.path("unfilledPartitions"));
         OptionalLong hints = count(status.path("hintsTotal"));
         JsonNode sealed = status.path("sealed");
-        Optional<StoreReport.Disk> disk = disk(status.path("disk").path("state").asText());
+        Optional<DiskReport.Disk> disk = disk(status.path("disk").path("state").asText());
         if (settled.isEmpty() || unfilled.isEmpty() || hints.isEmpty() || !sealed.isBoolean() || disk.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new StoreReport(
+        return Optional.of(new DiskReport(
                 new RingEpoch(settled.getAsLong()),
                 unfilled.get(),
                 sealed.asBoolean(),
@@ -140,8 +140,8 @@ public final class NodeAdmin {
         return said.isArray() ? Optional.of(partitions) : Optional.empty();
     }
 
-    private static Optional<StoreReport.Disk> disk(String state) {
-        return Arrays.stream(StoreReport.Disk.values())
+    private static Optional<DiskReport.Disk> disk(String state) {
+        return Arrays.stream(DiskReport.Disk.values())
                 .filter(disk -> disk.name().equalsIgnoreCase(state))
                 .findFirst();
     }

@@ -3,8 +3,8 @@ package dev.stator.operator.admin;
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.Credential;
 import dev.stator.operator.plan.NodeReport;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -44,5 +44,5 @@ public interface Nodes {
      * Lets a store in doubt serve with the data on its disk; the node records that and restarts. Returns the node's
      * error, if any.
      */
-    Optional<String> acceptRollback(StoreId store, Address node, Access access);
+    Optional<String> acceptRollback(DiskId store, Address node, Access access);
 }

@@ -2,9 +2,9 @@ package dev.stator.operator.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.operator.plan.NodeReport;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public final class PodNodes implements Nodes, AutoCloseable {
         }
         try {
             return Optional.of(new NodeReport(
-                    StoreId.parse(storeId.asText()),
+                    DiskId.parse(storeId.asText()),
                     clusterId.asText(),
                     new RingEpoch(epoch.asLong()),
                     status.path("ringHash").asText(),
@@ -137,7 +137,7 @@ public final class PodNodes implements Nodes, AutoCloseable {
     }
 
     @Override
-    public Optional<String> acceptRollback(StoreId store, Address node, Access access) {
+    public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
         try {
             new RingPublisher(access.operator(), access.authorities()).acceptRollback(store, internode(node, access));
             return Optional.empty();

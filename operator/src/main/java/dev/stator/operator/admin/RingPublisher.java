@@ -2,10 +2,10 @@ package dev.stator.operator.admin;
 
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.Credential;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
 import dev.stator.ring.RingStateCodec;
-import dev.stator.ring.StoreId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -97,7 +97,7 @@ public final class RingPublisher {
      * Blocks until the node has recorded that its store in doubt may serve with its data (PROTOCOL rule 20). Then the
      * node restarts.
      */
-    public void acceptRollback(StoreId store, Node node) throws AdminException {
+    public void acceptRollback(DiskId store, Node node) throws AdminException {
         byte[] id = store.toString().getBytes(StandardCharsets.US_ASCII);
         put(node, ROLLBACK, id, "tell " + node.name() + " to accept its disk rollback");
     }

@@ -4,8 +4,8 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
+import dev.stator.operator.plan.ConditionValue;
 import dev.stator.operator.plan.Conditions;
-import dev.stator.operator.plan.Finding;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.StoreEvents;
 import dev.stator.ring.link.LinkReport;
@@ -48,7 +48,7 @@ public final class LinkStatus {
                         state.belongsTo(store.getMetadata())
                                 ? link(entry, plan, notice)
                                 : linkOfCopy(entry, plan, store.getMetadata()))));
-        Finding finding = trouble.map(Finding::no).orElseGet(() -> finding(links, plan));
+        ConditionValue finding = trouble.map(ConditionValue::no).orElseGet(() -> finding(links, plan));
         for (LinkState.Store other : state.stores()) {
             if (other.isRemoved()) {
                 long lagSeconds = plan.report(other.name(), other.clusterId()).lagSeconds();
@@ -119,19 +119,21 @@ public final class LinkStatus {
         return new Link(entry.name(), state.name(), report.lagSeconds(), String.join("; ", messages));
     }
 
-    private static Finding finding(List<Link> links, LinkPlan plan) {
+    private static ConditionValue finding(List<Link> links, LinkPlan plan) {
         if (links.isEmpty()) {
-            return Finding.unknown("NoLinks", "spec.links names no other store");
+            return ConditionValue.unknown("NoLinks", "spec.links names no other store");
         }
         State worst = links.stream()
                 .map(LinkStatus::stateOf)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         if (!plan.hasReports() && worst != State.Refused) {
-            return Finding.unknown("NodesNotHeard", "no node of this store reports its status: see Ready");
+            return ConditionValue.unknown("NodesNotHeard", "no node of this store reports its status: see Ready");
         }
         String message = links.stream().map(LinkStatus::sentence).collect(Collectors.joining("; "));
-        return worst == State.InStep ? Finding.yes(worst.name(), message) : Finding.no(worst.name(), message);
+        return worst == State.InStep
+                ? ConditionValue.yes(worst.name(), message)
+                : ConditionValue.no(worst.name(), message);
     }
 
     private static State stateOf(Link link) {

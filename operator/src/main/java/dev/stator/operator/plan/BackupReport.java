@@ -127,21 +127,21 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
                 .orElse(from);
     }
 
-    private Finding finding(Optional<Success> success, Optional<JobFailure> failure, Optional<Instant> missed) {
+    private ConditionValue finding(Optional<Success> success, Optional<JobFailure> failure, Optional<Instant> missed) {
         Optional<JobFailure> current = failure.filter(
                 last -> success.isEmpty() || isLater(last.time(), success.get().time()));
         if (trouble.isPresent()) {
-            return Finding.no(trouble.get());
+            return ConditionValue.no(trouble.get());
         } else if (current.isPresent()) {
-            return Finding.no(FAILED, sentence(current.get()));
+            return ConditionValue.no(FAILED, sentence(current.get()));
         } else if (missed.isPresent()) {
-            return Finding.no("BackupOverdue", "a backup should have succeeded by " + missed.get());
+            return ConditionValue.no("BackupOverdue", "a backup should have succeeded by " + missed.get());
         } else if (rest.isPresent()) {
-            return Finding.unknown(rest.get());
+            return ConditionValue.unknown(rest.get());
         } else if (success.isPresent()) {
-            return Finding.yes("BackupSucceeded", sentence(success.get()));
+            return ConditionValue.yes("BackupSucceeded", sentence(success.get()));
         } else {
-            return Finding.unknown("NoBackupYet", "no backup has finished yet");
+            return ConditionValue.unknown("NoBackupYet", "no backup has finished yet");
         }
     }
 

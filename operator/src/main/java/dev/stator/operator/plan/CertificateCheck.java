@@ -18,14 +18,14 @@ final class CertificateCheck {
     private CertificateCheck() {}
 
     /** Says yes if clients and nodes accept the certificates now. */
-    static Finding of(CertificateEnds ends, Instant now) {
+    static ConditionValue of(CertificateEnds ends, Instant now) {
         if (ends.users().isEmpty()) {
-            return Finding.no(NONE, "there is no server certificate yet");
+            return ConditionValue.no(NONE, "there is no server certificate yet");
         }
         Instant users = ends.users().get();
         if (ends.trouble().isPresent()) {
             Hold trouble = ends.trouble().get();
-            return Finding.no(
+            return ConditionValue.no(
                     trouble.reason(),
                     trouble.message() + "; port 8443 keeps its current certificate, valid until " + users);
         }
@@ -33,11 +33,11 @@ final class CertificateCheck {
         Instant first = isOfNodes ? ends.nodes().orElseThrow() : users;
         String which = isOfNodes ? "the internode certificate" : "the server certificate";
         if (!first.isAfter(now)) {
-            return Finding.no(EXPIRED, which + " expired at " + first);
+            return ConditionValue.no(EXPIRED, which + " expired at " + first);
         }
         Duration left = Duration.between(now, first);
         if (left.compareTo(ends.warnedBefore()) < 0) {
-            return Finding.yes(
+            return ConditionValue.yes(
                     EXPIRES_SOON,
                     which + " expires in " + left.toDays() + " days, at " + first
                             + (isOfNodes || ends.secret().isEmpty()
@@ -46,13 +46,13 @@ final class CertificateCheck {
                                             + ends.secret().get()));
         }
         if (ends.openAddress().isPresent()) {
-            return Finding.yes(
+            return ConditionValue.yes(
                     OPEN,
                     "port 8443 has no authentication, and the whole internet may reach it at "
                             + ends.openAddress().get()
                             + ": list the allowed networks in "
                             + "spec.service.loadBalancerSourceRanges, or use an internal load balancer");
         }
-        return Finding.yes("CertificateValid", "the server certificate is valid until " + users);
+        return ConditionValue.yes("CertificateValid", "the server certificate is valid until " + users);
     }
 }

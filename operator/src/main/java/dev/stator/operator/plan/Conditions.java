@@ -1,8 +1,8 @@
 package dev.stator.operator.plan;
 
-import static dev.stator.operator.plan.Finding.no;
-import static dev.stator.operator.plan.Finding.unknown;
-import static dev.stator.operator.plan.Finding.yes;
+import static dev.stator.operator.plan.ConditionValue.no;
+import static dev.stator.operator.plan.ConditionValue.unknown;
+import static dev.stator.operator.plan.ConditionValue.yes;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Replication;
@@ -30,7 +30,7 @@ public final class Conditions {
     private static final int NAMED_MAX = 3;
 
     /** A store that served may go on serving while the operator reads and changes none of its objects. */
-    private static final Finding NOT_LOOKED =
+    private static final ConditionValue NOT_LOOKED =
             unknown("NotLooked", "the operator neither checks nor changes this store: see Ready");
 
     private final KeyValueStore store;
@@ -115,7 +115,7 @@ public final class Conditions {
         return change.message() + starts + nodes.refusal();
     }
 
-    private Finding ready() {
+    private ConditionValue ready() {
         Optional<Hold> ringHold =
                 plan.ring() instanceof RingDecision.Wait wait ? Optional.of(wait.hold()) : Optional.empty();
         Optional<Hold> stuck = plan.stuck();
@@ -152,7 +152,7 @@ public final class Conditions {
         }
     }
 
-    private Finding progressing() {
+    private ConditionValue progressing() {
         Optional<Hold> stuck = plan.stuck();
         if (store.getSpec().paused()) {
             return no("Paused", "spec.paused is true");
@@ -189,10 +189,10 @@ public final class Conditions {
         }
     }
 
-    private Finding degraded() {
+    private ConditionValue degraded() {
         Optional<Hold> stuck = plan.stuck();
         long sharing = live.map(RingHealth::partitionsSharingHosts).orElse(0L);
-        Optional<Hold> inDoubt = StoresInDoubt.hold(store, seen);
+        Optional<Hold> inDoubt = QuarantinedNodes.hold(store, seen);
         Optional<Hold> leaving = LeavingVolumes.hold(seen);
         List<String> lost = seen.ring().stream()
                 .flatMap(ring -> RingOperation.lostDisks(seen, ring).stream())
@@ -233,7 +233,7 @@ public final class Conditions {
         }
     }
 
-    private Finding quorumAvailable() {
+    private ConditionValue quorumAvailable() {
         if (live.isEmpty()) {
             return no(NO_RING);
         }
@@ -248,7 +248,7 @@ public final class Conditions {
         }
     }
 
-    private Finding ringStable() {
+    private ConditionValue ringStable() {
         Optional<Hold> change = ringChange();
         if (change.isPresent()) {
             return no(change.get());
@@ -274,7 +274,7 @@ public final class Conditions {
     }
 
     /** Judges whether all copies are equal, by what the nodes report. */
-    private Finding fullyReplicated() {
+    private ConditionValue fullyReplicated() {
         if (stop.isPresent()) {
             return unknown(stop.get());
         }
@@ -307,7 +307,7 @@ public final class Conditions {
         return Members.present(ring).stream();
     }
 
-    private Finding handoffDrained() {
+    private ConditionValue handoffDrained() {
         long hinted = seen.reports().values().stream()
                 .mapToLong(report -> report.hintedBytes().orElse(0))
                 .sum();
@@ -333,7 +333,7 @@ public final class Conditions {
         }
     }
 
-    private Finding weights() {
+    private ConditionValue weights() {
         List<String> capped = live.map(RingHealth::capped).orElse(List.of());
         if (live.isEmpty()) {
             return unknown(NO_RING);
@@ -348,7 +348,7 @@ public final class Conditions {
         }
     }
 
-    private Finding quorumOverlap() {
+    private ConditionValue quorumOverlap() {
         Replication replication = store.getSpec().replication();
         int sum = replication.readQuorum() + replication.writeQuorum();
         if (sum > replication.factor()) {
@@ -364,7 +364,7 @@ public final class Conditions {
         }
     }
 
-    private Finding partitions() {
+    private ConditionValue partitions() {
         double fewest = live.map(RingHealth::fewestReplicas)
                 .orElse((double) store.getSpec().partitions()
                         * store.getSpec().replication().factor()
@@ -379,11 +379,11 @@ public final class Conditions {
         }
     }
 
-    private Finding tls(CertificateEnds certificates) {
+    private ConditionValue tls(CertificateEnds certificates) {
         return isBlind && certificates.users().isEmpty() ? NOT_LOOKED : CertificateCheck.of(certificates, now);
     }
 
-    private Finding paused() {
+    private ConditionValue paused() {
         if (store.getSpec().paused()) {
             return yes("Paused", "spec.paused is true: the operator reports status, but changes nothing");
         } else {
@@ -391,7 +391,7 @@ public final class Conditions {
         }
     }
 
-    private Condition condition(String type, Finding finding) {
+    private Condition condition(String type, ConditionValue finding) {
         String since = find(before, type)
                 .filter(old -> old.getStatus().equals(finding.status()))
                 .map(Condition::getLastTransitionTime)

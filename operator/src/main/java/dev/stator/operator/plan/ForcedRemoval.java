@@ -1,9 +1,9 @@
 package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Set;
  * @param pending stores that the ring has not removed yet
  * @param unknown parts of the value that are no id of a store of this ring
  */
-public record ForcedRemoval(boolean isSaid, Set<StoreId> pending, List<String> unknown) {
+public record ForcedRemoval(boolean isSaid, Set<DiskId> pending, List<String> unknown) {
     /** The annotation on the resource. */
     public static final String ANNOTATION = "stator.dev/force-remove";
 
@@ -34,7 +34,7 @@ public record ForcedRemoval(boolean isSaid, Set<StoreId> pending, List<String> u
         if (annotations == null || !annotations.containsKey(ANNOTATION) || ring.isEmpty()) {
             return new ForcedRemoval(false, Set.of(), List.of());
         }
-        Set<StoreId> pending = new HashSet<>();
+        Set<DiskId> pending = new HashSet<>();
         List<String> unknown = new ArrayList<>();
         for (String name : RollbackDecision.SEPARATOR.split(String.valueOf(annotations.get(ANNOTATION)), -1)) {
             Optional<Member> member = ring.get().members().values().stream()

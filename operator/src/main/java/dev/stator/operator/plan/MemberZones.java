@@ -1,10 +1,10 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -95,7 +95,7 @@ final class MemberZones {
     }
 
     private boolean isCrowded() {
-        Map<StoreId, String> hosts = new HashMap<>();
+        Map<DiskId, String> hosts = new HashMap<>();
         owners.forEach(member -> hosts.put(member.id(), now(member)));
         return new HashSet<>(hosts.values()).size() >= ring.factor()
                 && ring.placements().stream().map(Placement::newOwners).anyMatch(stores -> {

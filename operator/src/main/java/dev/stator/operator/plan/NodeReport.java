@@ -1,8 +1,8 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.change.StoreReport;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.link.LinkReport;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.Set;
  * @param links its links to other stores; empty if its release knows no links
  */
 public record NodeReport(
-        StoreId storeId,
+        DiskId storeId,
         String clusterId,
         RingEpoch epoch,
         String ringHash,
@@ -33,8 +33,8 @@ public record NodeReport(
         OptionalLong treePairsDue,
         OptionalLong replicaBytes,
         Optional<String> inDoubt,
-        Set<StoreId> unreachable,
-        Optional<StoreReport> store,
+        Set<DiskId> unreachable,
+        Optional<DiskReport> store,
         Optional<List<LinkReport>> links) {
 
     /** Whether the node runs the first version, which neither moves replicas nor reports its progress. */

@@ -1,8 +1,8 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param heldRing the newest ring that nodes hold, if it is not {@code ring} nor older, and could be read
  * @param pools StatefulSets by pool
  * @param pods by name
- * @param reports of the nodes that answered, by name; those of {@link Bystanders} may be some seconds old
+ * @param reports of the nodes that answered, by name; those of {@link UnaffectedNodes} may be some seconds old
  * @param zones the failure domains in which nodes are now, by their names; each is a {@link dev.stator.ring.Location}
  * @param growable whether volumes of a storage class may grow, by its name
  * @param silent stores of the ring whose nodes have not answered for a while
@@ -34,7 +34,7 @@ public record Observed(
         Map<String, String> zones,
         List<Volume> volumes,
         Map<String, Boolean> growable,
-        Set<StoreId> silent) {
+        Set<DiskId> silent) {
 
     public Observed {
         pools = new TreeMap<>(pools);

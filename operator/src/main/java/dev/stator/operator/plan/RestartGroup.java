@@ -1,10 +1,10 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ final class RestartGroup {
         }
         for (int partition = 0; partition < ring.partitions(); partition++) {
             Placement placement = ring.placements().get(partition);
-            for (StoreId owner : placement.writers()) {
+            for (DiskId owner : placement.writers()) {
                 Optional<Member> member = ring.member(owner);
                 if (member.isPresent()) {
                     partitions

@@ -55,8 +55,8 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
         if (!isOtherwiseReady) {
             return held; // the nodes come first, since the restore needs them
         }
-        Finding progress = hold.isWarning() ? Finding.no(hold) : Finding.yes(hold);
-        return held.with(Finding.no(hold).as("Ready", store, now)).with(progress.as("Progressing", store, now));
+        ConditionValue progress = hold.isWarning() ? ConditionValue.no(hold) : ConditionValue.yes(hold);
+        return held.with(ConditionValue.no(hold).as("Ready", store, now)).with(progress.as("Progressing", store, now));
     }
 
     /** Describes the end of a restore. Its start and its failures are events of Ready. */

@@ -2,15 +2,15 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.change.Obstacle;
 import dev.stator.ring.change.Progress;
 import dev.stator.ring.change.RingChange;
-import dev.stator.ring.change.StoreReport;
 import dev.stator.ring.plan.PlacementPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,7 +120,7 @@ public sealed interface RingDecision {
     }
 
     private static Optional<Hold> confusion(Observed seen) {
-        Map<StoreId, String> nodes = new HashMap<>();
+        Map<DiskId, String> nodes = new HashMap<>();
         Map<RingEpoch, NodeReport> epochs = new HashMap<>();
         for (Map.Entry<String, NodeReport> entry : seen.reports().entrySet()) {
             NodeReport report = entry.getValue();
@@ -292,7 +292,7 @@ public sealed interface RingDecision {
             Observed seen,
             RingState ring,
             EndpointOf endpoints) {
-        Map<StoreId, StoreReport> reports = new HashMap<>();
+        Map<DiskId, DiskReport> reports = new HashMap<>();
         seen.reports().values().forEach(node -> node.store().ifPresent(said -> reports.put(node.storeId(), said)));
         return RingChange.next(
                 ring,

@@ -1,8 +1,8 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +31,9 @@ final class RingEvents {
     }
 
     private void removedStores() {
-        Set<StoreId> removed = new TreeSet<>(after.removed());
+        Set<DiskId> removed = new TreeSet<>(after.removed());
         removed.removeAll(before.removed());
-        for (StoreId store : removed) {
+        for (DiskId store : removed) {
             news.add(StoreEvents.Event.warning(
                     "DiskLost",
                     "the disk of " + name(store) + " is lost (disk ID " + store
@@ -51,7 +51,7 @@ final class RingEvents {
         }
     }
 
-    private String name(StoreId store) {
+    private String name(DiskId store) {
         return after.member(store).map(Member::name).orElse(store.toString());
     }
 

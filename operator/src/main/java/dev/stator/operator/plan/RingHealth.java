@@ -2,10 +2,10 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.QuorumMode;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.Shares;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,10 +23,10 @@ final class RingHealth {
 
     private final RingState ring;
     private final Observed seen;
-    private final Set<StoreId> ready = new HashSet<>();
-    private final Map<StoreId, Set<StoreId>> cutOff = new HashMap<>(); // ready members that a ready one cannot reach
-    private final SortedMap<StoreId, Double> target;
-    private final SortedMap<StoreId, Double> actual;
+    private final Set<DiskId> ready = new HashSet<>();
+    private final Map<DiskId, Set<DiskId>> cutOff = new HashMap<>(); // ready members that a ready one cannot reach
+    private final SortedMap<DiskId, Double> target;
+    private final SortedMap<DiskId, Double> actual;
 
     RingHealth(RingState ring, Observed seen) {
         this.ring = ring;
@@ -39,8 +39,8 @@ final class RingHealth {
                 ready.add(member.id());
             }
         }
-        for (StoreId store : ready) {
-            Set<StoreId> others = report(store).map(NodeReport::unreachable).stream()
+        for (DiskId store : ready) {
+            Set<DiskId> others = report(store).map(NodeReport::unreachable).stream()
                     .flatMap(Set::stream)
                     .filter(ready::contains)
                     .collect(Collectors.toSet());
@@ -50,15 +50,15 @@ final class RingHealth {
         actual = Shares.actual(ring);
     }
 
-    double targetShare(StoreId store) {
+    double targetShare(DiskId store) {
         return target.getOrDefault(store, 0.0);
     }
 
-    double actualShare(StoreId store) {
+    double actualShare(DiskId store) {
         return actual.getOrDefault(store, 0.0);
     }
 
-    private Optional<NodeReport> report(StoreId store) {
+    private Optional<NodeReport> report(DiskId store) {
         return ring.member(store).map(member -> seen.reports().get(member.name()));
     }
 
@@ -74,7 +74,7 @@ final class RingHealth {
                 .filter(placement -> placement.readers().stream()
                         .filter(ready::contains)
                         .noneMatch(coordinator -> {
-                            Set<StoreId> missing = cutOff.getOrDefault(coordinator, Set.of());
+                            Set<DiskId> missing = cutOff.getOrDefault(coordinator, Set.of());
                             long owners = placement.readers().stream()
                                     .filter(owner -> ready.contains(owner) && !missing.contains(owner))
                                     .count();
@@ -93,9 +93,9 @@ final class RingHealth {
         return cutOffFrom(ring::neighboursOf);
     }
 
-    private Optional<String> cutOffFrom(Function<StoreId, Set<StoreId>> needed) {
+    private Optional<String> cutOffFrom(Function<DiskId, Set<DiskId>> needed) {
         for (Member member : Members.present(ring)) {
-            Set<StoreId> missing = cutOff.getOrDefault(member.id(), Set.of());
+            Set<DiskId> missing = cutOff.getOrDefault(member.id(), Set.of());
             if (missing.isEmpty()) {
                 continue;
             }
@@ -114,7 +114,7 @@ final class RingHealth {
 
     /** Returns the names of nodes that own partitions. */
     Set<String> owners() {
-        Set<StoreId> owners = new HashSet<>();
+        Set<DiskId> owners = new HashSet<>();
         ring.placements().forEach(placement -> owners.addAll(placement.owners()));
         return Members.present(ring).stream()
                 .filter(member -> owners.contains(member.id()))
@@ -132,7 +132,7 @@ final class RingHealth {
     int balancePercent() {
         double fullest = 1;
         double misplaced = 0;
-        for (Map.Entry<StoreId, Double> store : target.entrySet()) {
+        for (Map.Entry<DiskId, Double> store : target.entrySet()) {
             if (store.getValue() > 0) {
                 fullest = Math.max(fullest, actualShare(store.getKey()) / store.getValue());
             } else {

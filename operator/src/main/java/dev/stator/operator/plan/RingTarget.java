@@ -2,9 +2,9 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Replication;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.change.Limits;
 import dev.stator.ring.change.Target;
 import java.util.ArrayList;
@@ -52,10 +52,10 @@ final class RingTarget {
     /**
      * Returns the stores of leaving nodes that run on another disk. For nodes that stay, the planner finds them itself.
      */
-    private static Set<StoreId> lost(Set<String> wanted, Observed seen, RingState ring) {
-        Set<StoreId> reported =
+    private static Set<DiskId> lost(Set<String> wanted, Observed seen, RingState ring) {
+        Set<DiskId> reported =
                 seen.reports().values().stream().map(NodeReport::storeId).collect(Collectors.toSet());
-        Set<StoreId> lost = new HashSet<>();
+        Set<DiskId> lost = new HashSet<>();
         for (Member member : Members.present(ring)) {
             if (!wanted.contains(member.name())
                     && seen.reports().containsKey(member.name())

@@ -1,8 +1,8 @@
 package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public sealed interface RollbackDecision {
      * @param stores by the name of the node that reports it
      * @param passedOver other stores that the annotation means, each with the reason why it does not accept
      */
-    record Accept(SortedMap<String, StoreId> stores, List<String> passedOver) implements RollbackDecision {}
+    record Accept(SortedMap<String, DiskId> stores, List<String> passedOver) implements RollbackDecision {}
 
     /** Some stores have not reported yet. */
     record Wait(Hold hold) implements RollbackDecision {}
@@ -57,7 +57,7 @@ public sealed interface RollbackDecision {
         if (annotations == null || !annotations.containsKey(ANNOTATION)) {
             return new None();
         }
-        SortedMap<String, Optional<StoreId>> nodes = nodes(seen);
+        SortedMap<String, Optional<DiskId>> nodes = nodes(seen);
         List<String> meant = new ArrayList<>();
         List<String> nobodys = new ArrayList<>();
         for (String name : SEPARATOR.split(String.valueOf(annotations.get(ANNOTATION)), -1)) {
@@ -81,8 +81,8 @@ public sealed interface RollbackDecision {
     }
 
     /** Returns all nodes by name, missing ones included, with the store that each has or should have. */
-    private static SortedMap<String, Optional<StoreId>> nodes(Observed seen) {
-        SortedMap<String, Optional<StoreId>> nodes = new TreeMap<>();
+    private static SortedMap<String, Optional<DiskId>> nodes(Observed seen) {
+        SortedMap<String, Optional<DiskId>> nodes = new TreeMap<>();
         seen.pods().keySet().forEach(name -> nodes.put(name, Optional.empty()));
         seen.knownRing().ifPresent(ring -> ring.members().values().stream()
                 .filter(member -> member.state() != Member.State.LEFT)
@@ -92,7 +92,7 @@ public sealed interface RollbackDecision {
     }
 
     private static RollbackDecision about(List<String> meant, boolean areNamed, Observed seen) {
-        SortedMap<String, StoreId> inDoubt = new TreeMap<>();
+        SortedMap<String, DiskId> inDoubt = new TreeMap<>();
         List<String> sound = new ArrayList<>();
         List<String> unheard = new ArrayList<>();
         for (String name : meant) {

@@ -1,7 +1,7 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public final class StoreEvents {
 
     /** Reasons that make an event whenever the message changes: it names other nodes, or another day. */
     private static final Set<String> GRAVE = Set.of(
-            StoresInDoubt.REASON,
+            QuarantinedNodes.REASON,
             LeavingVolumes.REASON,
             VolumeGrowth.CANNOT,
             CertificateCheck.EXPIRES_SOON,
@@ -69,7 +69,7 @@ public final class StoreEvents {
     }
 
     /** Describes a store in doubt that serves again at a person's request. */
-    public static Event rollbackAccepted(String node, StoreId store) {
+    public static Event rollbackAccepted(String node, DiskId store) {
         return Event.normal(
                 "RollbackAccepted",
                 "node " + node + " (disk ID " + store

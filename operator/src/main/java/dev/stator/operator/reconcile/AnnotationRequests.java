@@ -7,7 +7,7 @@ import dev.stator.operator.plan.PlanApproval;
 import dev.stator.operator.plan.RollbackDecision;
 import dev.stator.operator.plan.StoreEvents;
 import dev.stator.operator.plan.StorePlan;
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class AnnotationRequests {
     private boolean answer(RollbackDecision rollback, List<Pod> pods, Nodes.Access access) {
         if (rollback instanceof RollbackDecision.Accept accept) {
             boolean isHeard = true;
-            for (Map.Entry<String, StoreId> store : accept.stores().entrySet()) {
+            for (Map.Entry<String, DiskId> store : accept.stores().entrySet()) {
                 List<Nodes.Address> node = addresses(pods, List.of(store.getKey()));
                 Optional<String> complaint = node.isEmpty()
                         ? Optional.of(store.getKey() + " has no address")

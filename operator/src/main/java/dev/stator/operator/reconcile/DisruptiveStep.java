@@ -33,7 +33,7 @@ final class DisruptiveStep {
     private final StoreApi api;
     private final Nodes nodes;
     private final Set<Names> refusedEviction;
-    private final Pass.Running running;
+    private final ReconcilePass.Running running;
     private final Consumer<StoreEvents.Event> events;
     private boolean hasActed;
     private Optional<RolloutDecision> kept = Optional.empty();
@@ -41,8 +41,8 @@ final class DisruptiveStep {
     DisruptiveStep(
             KeyValueStore store,
             StoreApi api,
-            Pass.Shared shared,
-            Pass.Running running,
+            ReconcilePass.Shared shared,
+            ReconcilePass.Running running,
             Consumer<StoreEvents.Event> events) {
         this.store = store;
         this.api = api;

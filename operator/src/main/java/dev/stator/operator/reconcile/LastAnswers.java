@@ -1,9 +1,9 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.plan.NodeReport;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.change.SilentStores;
+import dev.stator.ring.change.SilentDisks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,10 +25,10 @@ final class LastAnswers {
     private record Answer(NodeReport report, @Nullable String version, Instant at) {}
 
     private final Map<String, Map<String, Answer>> answers = new HashMap<>(); // by cluster and node
-    private final Map<String, SilentStores> clusters = new HashMap<>();
+    private final Map<String, SilentDisks> clusters = new HashMap<>();
 
-    synchronized Set<StoreId> silent(RingState ring, Set<StoreId> answering, Instant now) {
-        return clusters.computeIfAbsent(ring.clusterId(), cluster -> new SilentStores())
+    synchronized Set<DiskId> silent(RingState ring, Set<DiskId> answering, Instant now) {
+        return clusters.computeIfAbsent(ring.clusterId(), cluster -> new SilentDisks())
                 .of(ring, answering, now);
     }
 

@@ -5,17 +5,17 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.Bystanders;
 import dev.stator.operator.plan.NodePod;
 import dev.stator.operator.plan.NodeReport;
 import dev.stator.operator.plan.Observed;
 import dev.stator.operator.plan.PoolState;
+import dev.stator.operator.plan.UnaffectedNodes;
 import dev.stator.operator.plan.Volume;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -84,7 +84,7 @@ final class Observer {
                 recorded.map(ring -> heard.silent(ring, stores(reports), now)).orElse(Set.of()));
     }
 
-    /** Asks all nodes but the {@link Bystanders}. A node is asked again when its pod or the resource changes. */
+    /** Asks all nodes but the {@link UnaffectedNodes}. A node is asked again when its pod or the resource changes. */
     private SortedMap<String, NodeReport> reports(
             String clusterId, Optional<RingState> recorded, List<Pod> pods, List<Nodes.Address> addresses) {
         String wish = store.getMetadata().getGeneration() + " "
@@ -100,7 +100,7 @@ final class Observer {
         }
         Map<String, NodeReport> recent = heard.recent(clusterId, versions, now);
         Set<String> notAsked =
-                recorded.map(ring -> Bystanders.of(ring, ready, recent)).orElse(Set.of());
+                recorded.map(ring -> UnaffectedNodes.of(ring, ready, recent)).orElse(Set.of());
         SortedMap<String, NodeReport> reports = new TreeMap<>(nodes.reports(addresses.stream()
                 .filter(node -> !notAsked.contains(node.name()))
                 .toList()));
@@ -115,7 +115,7 @@ final class Observer {
                         && condition.getStatus().equals("True"));
     }
 
-    private static Set<StoreId> stores(SortedMap<String, NodeReport> reports) {
+    private static Set<DiskId> stores(SortedMap<String, NodeReport> reports) {
         return reports.values().stream().map(NodeReport::storeId).collect(Collectors.toSet());
     }
 

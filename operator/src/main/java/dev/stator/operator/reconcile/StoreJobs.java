@@ -58,7 +58,7 @@ final class StoreJobs {
         restore.get().want(objects);
     }
 
-    void write(Pass.Running running, StoreAddress address, Consumer<StoreEvents.Event> events) {
+    void write(ReconcilePass.Running running, StoreAddress address, Consumer<StoreEvents.Event> events) {
         JobTemplate template = new JobTemplate(store, image, platform, address, running.pods());
         boolean areNodesServing =
                 !isNew && !store.getSpec().stopped() && running.seen().areMembersReady();

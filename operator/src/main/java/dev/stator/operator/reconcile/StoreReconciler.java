@@ -63,7 +63,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     private static final String OPENSHIFT = "security.openshift.io";
 
     private final KubernetesClient client;
-    private final Pass.Shared shared;
+    private final ReconcilePass.Shared shared;
     private final String cliImage;
     private final String domain;
     private volatile @Nullable Platform platform;
@@ -91,7 +91,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         this.domain = domain;
         this.installation = installation;
         this.clock = clock;
-        this.shared = new Pass.Shared(
+        this.shared = new ReconcilePass.Shared(
                 nodes,
                 new EventLog(client),
                 defaultImage,
@@ -160,7 +160,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         StoreApi api = new StoreApi(client, store);
         Instant now = clock.instant();
         StoreJobs jobs = new StoreJobs(store, api, new JobApi(client, store), cliImage, platform(), now);
-        Duration next = new Pass(shared, store, api, jobs, platform(), now).run();
+        Duration next = new ReconcilePass(shared, store, api, jobs, platform(), now).run();
         backups.compute(
                 ResourceID.fromResource(store),
                 (id, before) ->

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.operator.api.Carts;
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ class RingDocumentTest {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             members.add(new Member(
-                    new StoreId(7, i + 1),
+                    new DiskId(7, i + 1),
                     "cart-std-" + i,
                     "zone-" + i,
                     100,
@@ -94,7 +94,7 @@ class RingDocumentTest {
                     new Endpoint("host-" + i, 8443, 7000)));
         }
         PlanRequest request =
-                PlanRequest.initial(members.stream().map(WeightedStore::of).toList(), 2, 1024);
+                PlanRequest.initial(members.stream().map(WeightedDisk::of).toList(), 2, 1024);
         return PlacementPlanner.plan(request).toRing("uid", new RingEpoch(7), members);
     }
 }

@@ -2,12 +2,12 @@ package dev.stator.operator.fake;
 
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.plan.NodeReport;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.change.StoreReport;
+import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.link.LinkReport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,14 +44,13 @@ public final class FakeNodes implements Nodes {
      * @param clusterId the cluster that the node was first started with
      * @param isFilled whether the node has copied the partitions that its ring gives it
      */
-    private record Disk(
-            StoreId store, String clusterId, Optional<RingState> ring, boolean isInDoubt, boolean isFilled) {
+    private record Disk(DiskId store, String clusterId, Optional<RingState> ring, boolean isInDoubt, boolean isFilled) {
         Optional<Member> member() {
             return ring.flatMap(known ->
                     known.member(store).filter(member -> !known.removed().contains(store)));
         }
 
-        StoreReport report(long hints) {
+        DiskReport report(long hints) {
             Set<Integer> joining = new HashSet<>();
             ring.ifPresent(known -> {
                 for (int partition = 0; partition < known.partitions(); partition++) {
@@ -67,13 +66,13 @@ public final class FakeNodes implements Nodes {
                     .anyMatch(placement -> placement.writers().contains(store));
             boolean isLeaving = member().filter(member -> member.state() == Member.State.LEAVING)
                     .isPresent();
-            return new StoreReport(
+            return new DiskReport(
                     ring.map(RingState::epoch).orElse(RingEpoch.NONE),
                     isFilled ? Set.of() : joining,
                     isLeaving && !isOwner,
                     hints,
                     isInDoubt,
-                    isInDoubt ? StoreReport.Disk.IN_DOUBT : StoreReport.Disk.OK);
+                    isInDoubt ? DiskReport.Disk.IN_DOUBT : DiskReport.Disk.OK);
         }
     }
 
@@ -93,7 +92,7 @@ public final class FakeNodes implements Nodes {
         disks.computeIfAbsent(
                 disk,
                 made -> new Disk(
-                        new StoreId(7, Integer.toUnsignedLong(made.hashCode())),
+                        new DiskId(7, Integer.toUnsignedLong(made.hashCode())),
                         clusterId,
                         Optional.empty(),
                         false,
@@ -260,7 +259,7 @@ public final class FakeNodes implements Nodes {
     }
 
     @Override
-    public Optional<String> acceptRollback(StoreId store, Address node, Access access) {
+    public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
         Optional<Runnable> happening = onceTold;
         onceTold = Optional.empty();
         happening.ifPresent(Runnable::run);

@@ -7,8 +7,8 @@ import dev.stator.operator.desired.Platform;
 import dev.stator.operator.plan.NodeReport;
 import dev.stator.operator.reconcile.StoreReconciler;
 import dev.stator.operator.reconcile.UpgradeTurns;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -110,7 +110,7 @@ public final class FakeOperator {
         }
 
         @Override
-        public Optional<String> acceptRollback(StoreId store, Address node, Access access) {
+        public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
             requireAlive();
             return cluster.nodes().acceptRollback(store, node, access);
         }

@@ -2,9 +2,9 @@ package dev.stator.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,7 @@ class MemberZonesTest {
     @Test
     void newDiskJoinsWhereItIs() {
         Scene scene = Scene.serving()
-                .report(0, new StoreId(8, 8), Scene.CLUSTER, Optional.empty())
+                .report(0, new DiskId(8, 8), Scene.CLUSTER, Optional.empty())
                 .zone(0, "host-7");
 
         assertThat(zones(scene).wanted()).containsEntry(Scene.node(0), "host-7");

@@ -2,10 +2,10 @@ package dev.stator.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -119,7 +119,7 @@ class RingDecisionTest {
 
     @Test
     void nodeWithAnEmptyDiskReplacesItsLostStore() {
-        StoreId fresh = new StoreId(8, 8);
+        DiskId fresh = new DiskId(8, 8);
 
         RingDecision.Publish publish = (RingDecision.Publish) Scene.serving()
                 .report(0, fresh, Scene.CLUSTER, Optional.empty())

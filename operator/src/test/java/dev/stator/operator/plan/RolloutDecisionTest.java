@@ -2,7 +2,7 @@ package dev.stator.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ class RolloutDecisionTest {
 
         scene.report(1, Optional.of(Scene.twin(scene.ring())));
         assertThat(waitsBecause(scene)).isEqualTo("RingNotHeard");
-        scene.report(1, new StoreId(9, 9), Scene.CLUSTER, Optional.of(scene.ring()));
+        scene.report(1, new DiskId(9, 9), Scene.CLUSTER, Optional.of(scene.ring()));
         assertThat(waitsBecause(scene)).isEqualTo("StoreMissing");
     }
 
@@ -96,7 +96,7 @@ class RolloutDecisionTest {
                 .pod(0, "old", true)
                 .ofFirstVersion(0)
                 .pod(1, Scene.TEMPLATE, false)
-                .report(1, new StoreId(9, 9), Scene.CLUSTER, Optional.empty());
+                .report(1, new DiskId(9, 9), Scene.CLUSTER, Optional.empty());
 
         assertThat(((RolloutDecision.Replace) scene.decideRollout())
                         .pods()

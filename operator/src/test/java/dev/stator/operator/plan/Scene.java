@@ -2,13 +2,13 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.Carts;
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.change.StoreReport;
+import dev.stator.ring.change.DiskReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,8 +67,8 @@ final class Scene {
         return "cart-std-" + ordinal;
     }
 
-    static StoreId storeOf(int ordinal) {
-        return new StoreId(7, ordinal + 1);
+    static DiskId storeOf(int ordinal) {
+        return new DiskId(7, ordinal + 1);
     }
 
     static KeyValueStore cart(int replicas, int weight) {
@@ -153,7 +153,7 @@ final class Scene {
         return report(ordinal, storeOf(ordinal), CLUSTER, holds);
     }
 
-    Scene report(int ordinal, StoreId store, String clusterId, Optional<RingState> holds) {
+    Scene report(int ordinal, DiskId store, String clusterId, Optional<RingState> holds) {
         reports.put(node(ordinal), new Report(store, clusterId, holds));
         return this;
     }
@@ -230,11 +230,11 @@ final class Scene {
 
     /** Returns the ring one epoch later, after this node has left. Its replicas are on the disk of the next node. */
     static RingState without(RingState ring, int ordinal) {
-        StoreId gone = storeOf(ordinal);
+        DiskId gone = storeOf(ordinal);
         List<Member> members = ring.members().values().stream()
                 .map(member -> member.id().equals(gone) ? member.withState(Member.State.LEFT) : member)
                 .toList();
-        List<StoreId> owners = ring.members().keySet().stream()
+        List<DiskId> owners = ring.members().keySet().stream()
                 .filter(store -> !store.equals(gone))
                 .toList();
         return new RingState(
@@ -254,21 +254,21 @@ final class Scene {
                 ring.factor(),
                 List.copyOf(ring.members().values()),
                 ring.placements(),
-                Set.of(new StoreId(9, 9)));
+                Set.of(new DiskId(9, 9)));
     }
 
     /** A {@link NodeReport} whose parts a test can change. */
     private static final class Report {
-        private final StoreId store;
+        private final DiskId store;
         private final String clusterId;
         private final Optional<RingState> ring;
         private OptionalLong hintedBytes = OptionalLong.of(0);
         private OptionalLong treePairsDue = OptionalLong.of(0);
         private Optional<String> inDoubt = Optional.empty();
-        private Set<StoreId> unreachable = Set.of();
+        private Set<DiskId> unreachable = Set.of();
         private boolean isOfFirstVersion;
 
-        Report(StoreId store, String clusterId, Optional<RingState> ring) {
+        Report(DiskId store, String clusterId, Optional<RingState> ring) {
             this.store = store;
             this.clusterId = clusterId;
             this.ring = ring;
@@ -276,7 +276,7 @@ final class Scene {
 
         NodeReport now() {
             RingEpoch epoch = ring.map(RingState::epoch).orElse(RingEpoch.NONE);
-            StoreReport moves = new StoreReport(epoch, Set.of(), false, 0, false, StoreReport.Disk.OK);
+            DiskReport moves = new DiskReport(epoch, Set.of(), false, 0, false, DiskReport.Disk.OK);
             return new NodeReport(
                     store,
                     clusterId,

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.api.Carts;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -202,7 +202,7 @@ class StatusReportTest {
     @Test
     void lostDiskIsReplacedWithoutAPerson() {
         Scene scene = Scene.serving();
-        scene.report(0, new StoreId(9, 9), Scene.CLUSTER, Optional.of(scene.ring()));
+        scene.report(0, new DiskId(9, 9), Scene.CLUSTER, Optional.of(scene.ring()));
 
         assertSays(
                 status(scene),

@@ -10,7 +10,7 @@ import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class HostsTest {
                         member.id(), member.name(), "eu-1a", member.weight(), member.state(), member.endpoint()))
                 .toList();
         PlanRequest request =
-                PlanRequest.initial(members.stream().map(WeightedStore::of).toList(), ring.factor(), ring.partitions());
+                PlanRequest.initial(members.stream().map(WeightedDisk::of).toList(), ring.factor(), ring.partitions());
         return PlacementPlanner.plan(request)
                 .toRing(ring.clusterId(), ring.epoch().next(), members);
     }

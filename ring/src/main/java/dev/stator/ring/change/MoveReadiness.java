@@ -1,8 +1,8 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +15,18 @@ import java.util.Set;
  */
 final class MoveReadiness {
     private final RingState ring;
-    private final Map<StoreId, Member> members;
-    private final Set<StoreId> removed;
-    private final Set<StoreId> gone;
-    private final Map<StoreId, StoreReport> reports;
-    private final Set<StoreId> silent;
+    private final Map<DiskId, Member> members;
+    private final Set<DiskId> removed;
+    private final Set<DiskId> gone;
+    private final Map<DiskId, DiskReport> reports;
+    private final Set<DiskId> silent;
     private final Limits limits;
 
     MoveReadiness(
             RingState ring,
             NextMembers nextMembers,
-            Map<StoreId, StoreReport> reports,
-            Set<StoreId> silent,
+            Map<DiskId, DiskReport> reports,
+            Set<DiskId> silent,
             Limits limits) {
         this.ring = ring;
         this.members = nextMembers.members();
@@ -37,32 +37,32 @@ final class MoveReadiness {
         this.limits = limits;
     }
 
-    String name(StoreId store) {
+    String name(DiskId store) {
         Member member = members.get(store);
         return member == null ? store.toString() : member.name();
     }
 
-    String zone(StoreId store) {
+    String zone(DiskId store) {
         Member member = members.get(store);
         return member == null ? "" : member.zone();
     }
 
-    boolean isRemoved(StoreId store) {
+    boolean isRemoved(DiskId store) {
         return removed.contains(store);
     }
 
     /** Returns whether the store is being removed because its disk is gone, so that it cannot answer. */
-    boolean isGone(StoreId store) {
+    boolean isGone(DiskId store) {
         return gone.contains(store);
     }
 
-    boolean isActive(StoreId store) {
+    boolean isActive(DiskId store) {
         Member member = members.get(store);
         return member != null && member.state() == Member.State.ACTIVE && !isRemoved(store);
     }
 
     /** Returns whether the store has the recorded ring and no pending write of an earlier one. */
-    boolean hasSettled(StoreId store) {
+    boolean hasSettled(DiskId store) {
         return ring.members().containsKey(store)
                 && trusted(store)
                         .filter(report -> report.settled().equals(ring.epoch()))
@@ -70,44 +70,44 @@ final class MoveReadiness {
     }
 
     /** Returns whether the store has filled this partition, which it is joining. */
-    boolean isFilled(StoreId store, int partition) {
+    boolean isFilled(DiskId store, int partition) {
         return hasSettled(store)
                 && trusted(store)
                         .filter(report -> !report.unfilled().contains(partition))
                         .isPresent();
     }
 
-    boolean isInDoubt(StoreId store) {
-        StoreReport report = reports.get(store);
+    boolean isInDoubt(DiskId store) {
+        DiskReport report = reports.get(store);
         return !isRemoved(store) && report != null && !report.isTrusted();
     }
 
-    private Optional<StoreReport> trusted(StoreId store) {
+    private Optional<DiskReport> trusted(DiskId store) {
         return isRemoved(store)
                 ? Optional.empty()
-                : Optional.ofNullable(reports.get(store)).filter(StoreReport::isTrusted);
+                : Optional.ofNullable(reports.get(store)).filter(DiskReport::isTrusted);
     }
 
-    boolean isMember(StoreId store) {
+    boolean isMember(DiskId store) {
         return members.containsKey(store);
     }
 
     /** Returns whether the store will not be able to take replicas soon. */
-    boolean isAbsent(StoreId store) {
+    boolean isAbsent(DiskId store) {
         return !isMember(store)
                 || isGivenUp(store)
                 || trusted(store).filter(report -> !report.hasRoom()).isPresent();
     }
 
     /** Returns whether moves no longer wait for the store. */
-    private boolean isGivenUp(StoreId store) {
+    private boolean isGivenUp(DiskId store) {
         return isRemoved(store) || isInDoubt(store) || (silent.contains(store) && !reports.containsKey(store));
     }
 
     /**
      * Returns whether a begun move should be taken back, since its receiver or too many of its sources are given up.
      */
-    boolean isStranded(List<StoreId> owners, StoreId from, StoreId to) {
+    boolean isStranded(List<DiskId> owners, DiskId from, DiskId to) {
         return isGivenUp(to)
                 || sources(owners, from).stream()
                                 .filter(source -> !isGivenUp(source))
@@ -116,14 +116,14 @@ final class MoveReadiness {
     }
 
     /** Returns the store that keeps a move from beginning, with the reason; empty if the sources are ready. */
-    Optional<Blocked> blockedSource(List<StoreId> owners, StoreId from) {
-        List<StoreId> sources = sources(owners, from);
+    Optional<Blocked> blockedSource(List<DiskId> owners, DiskId from) {
+        List<DiskId> sources = sources(owners, from);
         long answering =
                 sources.stream().filter(source -> trusted(source).isPresent()).count();
         if (answering >= sourcesNeeded(owners, from)) {
             return Optional.empty();
         }
-        StoreId missing = sources.stream()
+        DiskId missing = sources.stream()
                 .filter(source -> trusted(source).isEmpty())
                 .findFirst()
                 .orElseThrow();
@@ -131,20 +131,20 @@ final class MoveReadiness {
     }
 
     /** Returns the reason why this store can take no partition now; empty if it can. */
-    Optional<Blocked> blockedReceiver(StoreId to) {
+    Optional<Blocked> blockedReceiver(DiskId to) {
         if (!hasSettled(to)) {
             return Optional.of(new Blocked(whyNot(to), to));
         }
-        return trusted(to).filter(StoreReport::hasRoom).isPresent()
+        return trusted(to).filter(DiskReport::hasRoom).isPresent()
                 ? Optional.empty()
                 : Optional.of(new Blocked(Obstacle.Reason.DISK_FILLING, to));
     }
 
     /** A store that others wait for. */
-    record Blocked(Obstacle.Reason reason, StoreId store) {}
+    record Blocked(Obstacle.Reason reason, DiskId store) {}
 
     /** Returns the reason why a store has not settled the ring. */
-    Obstacle.Reason whyNot(StoreId store) {
+    Obstacle.Reason whyNot(DiskId store) {
         if (isInDoubt(store)) {
             return Obstacle.Reason.STORE_IN_DOUBT;
         }
@@ -152,11 +152,11 @@ final class MoveReadiness {
     }
 
     /** Returns the sources of a replica: its owner, or the other owners if that one is removed. */
-    private List<StoreId> sources(List<StoreId> owners, StoreId from) {
+    private List<DiskId> sources(List<DiskId> owners, DiskId from) {
         return isRemoved(from) ? left(owners) : List.of(from);
     }
 
-    private int sourcesNeeded(List<StoreId> owners, StoreId from) {
+    private int sourcesNeeded(List<DiskId> owners, DiskId from) {
         return isRemoved(from)
                 ? Math.min(
                         owners.size() - limits.writeQuorum() + 1, left(owners).size())
@@ -164,7 +164,7 @@ final class MoveReadiness {
     }
 
     /** Returns the owners that are not removed. */
-    List<StoreId> left(Collection<StoreId> owners) {
+    List<DiskId> left(Collection<DiskId> owners) {
         return owners.stream().filter(owner -> !isRemoved(owner)).toList();
     }
 }

@@ -1,8 +1,8 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +31,11 @@ final class NewMoves {
     private final MoveReadiness stores;
     private final Limits limits;
     private final Obstacles obstacles;
-    private final Map<StoreId, Integer> filling = new HashMap<>();
-    private final Map<StoreId, Integer> filled = new HashMap<>(); // since the ring before
+    private final Map<DiskId, Integer> filling = new HashMap<>();
+    private final Map<DiskId, Integer> filled = new HashMap<>(); // since the ring before
     private final Map<Integer, MoveReadiness.Blocked> waiting = new HashMap<>(); // by partition
-    private final Map<Integer, StoreId> urgent = new TreeMap<>(); // by partition, the owner that must be replaced
-    private final Set<StoreId> absent = new HashSet<>();
+    private final Map<Integer, DiskId> urgent = new TreeMap<>(); // by partition, the owner that must be replaced
+    private final Set<DiskId> absent = new HashSet<>();
 
     /**
      * @param before the placements of the recorded ring: a partition takes one step at a time
@@ -62,7 +62,7 @@ final class NewMoves {
         }
     }
 
-    void begin(List<List<StoreId>> table) {
+    void begin(List<List<DiskId>> table) {
         for (boolean isLost : new boolean[] {true, false}) {
             for (int partition = 0; partition < placements.size(); partition++) {
                 if (isAtRest(partition) && !urgent.containsKey(partition)) {
@@ -77,12 +77,12 @@ final class NewMoves {
         return now == before.get(partition) && now.move().isEmpty();
     }
 
-    private void begin(int partition, Placement now, List<StoreId> wanted, boolean isLost) {
+    private void begin(int partition, Placement now, List<DiskId> wanted, boolean isLost) {
         Placement.Move best = null;
         int fewest = Integer.MAX_VALUE;
-        for (StoreId from : now.owners()) {
+        for (DiskId from : now.owners()) {
             if (!wanted.contains(from) && stores.isRemoved(from) == isLost) {
-                Optional<StoreId> to = receiver(now, from, wanted);
+                Optional<DiskId> to = receiver(now, from, wanted);
                 if (to.isPresent() && neighbours(now, from, to.get()) < fewest) {
                     fewest = neighbours(now, from, to.get());
                     best = new Placement.Move(from, to.get());
@@ -95,9 +95,9 @@ final class NewMoves {
     }
 
     /** Returns the new owner with the fewest remaining owners near it. */
-    private Optional<StoreId> receiver(Placement now, StoreId from, List<StoreId> wanted) {
-        StoreId best = null;
-        for (StoreId to : wanted) {
+    private Optional<DiskId> receiver(Placement now, DiskId from, List<DiskId> wanted) {
+        DiskId best = null;
+        for (DiskId to : wanted) {
             if (!now.owners().contains(to)
                     && (best == null || neighbours(now, from, to) < neighbours(now, from, best))) {
                 best = to;
@@ -107,9 +107,9 @@ final class NewMoves {
     }
 
     /** Counts the remaining owners in the zone of the new one. Any on its host outweighs all others. */
-    private int neighbours(Placement now, StoreId from, StoreId to) {
+    private int neighbours(Placement now, DiskId from, DiskId to) {
         int neighbours = 0;
-        for (StoreId owner : now.owners()) {
+        for (DiskId owner : now.owners()) {
             if (!owner.equals(from) && stores.zone(owner).equals(stores.zone(to))) {
                 neighbours += now.owners().size();
             } else if (!owner.equals(from)
@@ -140,7 +140,7 @@ final class NewMoves {
         }
     }
 
-    private int fillingMax(StoreId store) {
+    private int fillingMax(DiskId store) {
         int copying = limits.maxConcurrentTransfers();
         return Math.max(copying, Math.min(WAITING_MAX, copying + 2 * filled.getOrDefault(store, 0)));
     }
@@ -154,12 +154,12 @@ final class NewMoves {
     }
 
     /** Returns the stores that cannot take the replicas that must leave their owners now. */
-    Set<StoreId> absentReceivers() {
+    Set<DiskId> absentReceivers() {
         return absent;
     }
 
     /** Begins the moves that wait for absent receivers, towards a table without these. */
-    void beginUrgent(List<List<StoreId>> table) {
+    void beginUrgent(List<List<DiskId>> table) {
         urgent.forEach((partition, from) -> {
             Placement now = placements.get(partition);
             receiver(now, from, table.get(partition))

@@ -1,11 +1,11 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,13 +34,13 @@ final class NextMembers {
     private final RingState ring;
     private final Target target;
     private final Obstacles obstacles;
-    private final SortedMap<StoreId, Member> members;
-    private final SortedSet<StoreId> removed;
-    private final SortedSet<StoreId> gone = new TreeSet<>();
+    private final SortedMap<DiskId, Member> members;
+    private final SortedSet<DiskId> removed;
+    private final SortedSet<DiskId> gone = new TreeSet<>();
     private final Map<String, Member> byName = new HashMap<>(); // neither LEFT nor removed
-    private final Set<StoreId> reported = new HashSet<>();
-    private final Set<StoreId> wanted = new HashSet<>();
-    private final Set<StoreId> weightless = new HashSet<>(); // wanted nodes that shall own nothing
+    private final Set<DiskId> reported = new HashSet<>();
+    private final Set<DiskId> wanted = new HashSet<>();
+    private final Set<DiskId> weightless = new HashSet<>(); // wanted nodes that shall own nothing
     private final List<String> changes = new ArrayList<>();
     private final List<Target.Node> expected = new ArrayList<>(); // wanted nodes that have not joined
     private final List<String> unreported = new ArrayList<>();
@@ -54,7 +54,7 @@ final class NextMembers {
         removed = new TreeSet<>(ring.removed());
     }
 
-    static NextMembers next(RingState ring, Target target, Map<StoreId, StoreReport> reports, Obstacles obstacles) {
+    static NextMembers next(RingState ring, Target target, Map<DiskId, DiskReport> reports, Obstacles obstacles) {
         NextMembers nextMembers = new NextMembers(ring, target, obstacles);
         for (Target.Node node : target.nodes()) {
             node.disk().ifPresent(disk -> nextMembers.reported.add(disk.store()));
@@ -68,16 +68,16 @@ final class NextMembers {
         return nextMembers;
     }
 
-    SortedMap<StoreId, Member> members() {
+    SortedMap<DiskId, Member> members() {
         return members;
     }
 
-    SortedSet<StoreId> removed() {
+    SortedSet<DiskId> removed() {
         return removed;
     }
 
     /** Returns the stores that are removed by this decision because their disks are gone. */
-    SortedSet<StoreId> gone() {
+    SortedSet<DiskId> gone() {
         return gone;
     }
 
@@ -88,13 +88,13 @@ final class NextMembers {
      * <p>The zone of such a node is unknown. A new one would get a replica of every partition where there are fewer
      * zones than owners, so there the node is expected on a new host in the zone with the least weight.
      */
-    List<WeightedStore> expected() {
+    List<WeightedDisk> expected() {
         SortedMap<String, Integer> zones = new TreeMap<>();
         members.values().stream()
                 .filter(this::isActive)
                 .forEach(member -> zones.merge(Location.of(member.zone()).zone(), member.weight(), Integer::sum));
         boolean hasFewZones = !zones.isEmpty() && zones.size() < ring.factor();
-        List<WeightedStore> stores = new ArrayList<>();
+        List<WeightedDisk> stores = new ArrayList<>();
         for (Target.Node node : expected) {
             String zone = hasFewZones
                     ? Collections.min(zones.entrySet(), Map.Entry.comparingByValue())
@@ -106,7 +106,7 @@ final class NextMembers {
                             location.zone().equals(zone) && !location.host().equals(zone));
             String place = hasHosts ? new Location(zone, "unknown host of " + node.name()).text() : zone;
             zones.merge(zone, node.weight(), Integer::sum);
-            stores.add(new WeightedStore(new StoreId(-1, stores.size()), place, node.weight()));
+            stores.add(new WeightedDisk(new DiskId(-1, stores.size()), place, node.weight()));
         }
         return stores;
     }
@@ -140,9 +140,9 @@ final class NextMembers {
     }
 
     private void removeLost() {
-        SortedSet<StoreId> forced = stillMembers(target.forced());
+        SortedSet<DiskId> forced = stillMembers(target.forced());
         removed.addAll(forced);
-        SortedSet<StoreId> lost = stillMembers(target.lost());
+        SortedSet<DiskId> lost = stillMembers(target.lost());
         for (Target.Node node : target.nodes()) {
             Member member = byName.get(node.name());
             if (member != null
@@ -163,9 +163,9 @@ final class NextMembers {
         }
     }
 
-    private SortedSet<StoreId> stillMembers(Set<StoreId> stores) {
-        SortedSet<StoreId> still = new TreeSet<>();
-        for (StoreId store : stores) {
+    private SortedSet<DiskId> stillMembers(Set<DiskId> stores) {
+        SortedSet<DiskId> still = new TreeSet<>();
+        for (DiskId store : stores) {
             if (members.containsKey(store) && !removed.contains(store)) {
                 still.add(store);
             }
@@ -179,11 +179,11 @@ final class NextMembers {
     }
 
     /** Returns the lost stores that are the last ones with the data of some partition. */
-    private Set<StoreId> lastOwners(Set<StoreId> lost) {
-        Set<StoreId> last = new TreeSet<>();
+    private Set<DiskId> lastOwners(Set<DiskId> lost) {
+        Set<DiskId> last = new TreeSet<>();
         int partitions = 0;
         for (Placement placement : lost.isEmpty() ? List.<Placement>of() : ring.placements()) {
-            Set<StoreId> holders = new HashSet<>(placement.owners());
+            Set<DiskId> holders = new HashSet<>(placement.owners());
             holders.addAll(placement.readers());
             holders.removeAll(removed);
             if (!holders.isEmpty() && lost.containsAll(holders)) {
@@ -202,7 +202,7 @@ final class NextMembers {
     }
 
     private void join() {
-        SortedSet<StoreId> joined = new TreeSet<>();
+        SortedSet<DiskId> joined = new TreeSet<>();
         for (Target.Node node : target.nodes()) {
             Member present = byName.get(node.name());
             if (node.disk().isEmpty()) {
@@ -290,7 +290,7 @@ final class NextMembers {
     }
 
     private void leave() {
-        SortedSet<StoreId> leaving = new TreeSet<>();
+        SortedSet<DiskId> leaving = new TreeSet<>();
         for (Member member : members.values()) {
             if (isActive(member) && !wanted.contains(member.id())) {
                 leaving.add(member.id());
@@ -305,15 +305,15 @@ final class NextMembers {
                                 + " nodes would be left: add nodes");
             }
         } else if (!leaving.isEmpty()) {
-            for (StoreId store : leaving) {
+            for (DiskId store : leaving) {
                 members.computeIfPresent(store, (id, member) -> member.withState(Member.State.LEAVING));
             }
             changes.add(names(leaving) + (leaving.size() == 1 ? " begins" : " begin") + " to leave");
         }
     }
 
-    private void retire(Map<StoreId, StoreReport> reports) {
-        SortedSet<StoreId> leaving = new TreeSet<>();
+    private void retire(Map<DiskId, DiskReport> reports) {
+        SortedSet<DiskId> leaving = new TreeSet<>();
         for (Member member : ring.members().values()) {
             Member now = members.getOrDefault(member.id(), member);
             boolean isGoing = member.state() == Member.State.LEAVING && now.state() == Member.State.LEAVING;
@@ -329,7 +329,7 @@ final class NextMembers {
             leaving.removeAll(placement.writers());
         }
         List<String> left = new ArrayList<>();
-        for (StoreId store : leaving) {
+        for (DiskId store : leaving) {
             boolean isRemoved = removed.contains(store);
             if (isRemoved || hasProvenToBeEmpty(store, reports.get(store))) {
                 members.computeIfPresent(store, (id, member) -> member.withState(Member.State.LEFT));
@@ -341,7 +341,7 @@ final class NextMembers {
         }
     }
 
-    private boolean hasProvenToBeEmpty(StoreId store, @Nullable StoreReport report) {
+    private boolean hasProvenToBeEmpty(DiskId store, @Nullable DiskReport report) {
         String name = names(Set.of(store));
         if (report == null) {
             obstacles.add(Obstacle.Reason.STORE_LEAVING, name + " owns no more partitions, but is unreachable");
@@ -359,9 +359,9 @@ final class NextMembers {
         return false;
     }
 
-    private String names(Set<StoreId> stores) {
+    private String names(Set<DiskId> stores) {
         List<String> names = new ArrayList<>();
-        for (StoreId store : stores) {
+        for (DiskId store : stores) {
             Member member = members.get(store);
             names.add(member == null ? store.toString() : member.name());
         }

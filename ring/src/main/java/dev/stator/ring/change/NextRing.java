@@ -1,12 +1,12 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.Plan;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Set;
  *
  * <ol>
  *   <li>{@link NextMembers}: the members.
- *   <li>{@link Phases}: every move that may take its next phase takes it.
+ *   <li>{@link MovePhases}: every move that may take its next phase takes it.
  *   <li>{@link PlacementPlanner}: the table for these members and for wanted nodes that have not joined yet. A begun
  *       move counts as made.
  *   <li>A move that has just begun, and whose receiver the table does not want, goes back if its owner stays.
@@ -33,12 +33,12 @@ import java.util.Set;
 final class NextRing {
     private final RingState ring;
     private final Target target;
-    private final Map<StoreId, StoreReport> reports;
-    private final Set<StoreId> silent;
+    private final Map<DiskId, DiskReport> reports;
+    private final Set<DiskId> silent;
     private final Limits limits;
     private final Obstacles obstacles = new Obstacles();
 
-    NextRing(RingState ring, Target target, Map<StoreId, StoreReport> reports, Set<StoreId> silent, Limits limits) {
+    NextRing(RingState ring, Target target, Map<DiskId, DiskReport> reports, Set<DiskId> silent, Limits limits) {
         this.ring = ring;
         this.target = target;
         this.reports = reports;
@@ -53,7 +53,7 @@ final class NextRing {
         }
         NextMembers nextMembers = NextMembers.next(ring, target, reports, obstacles);
         MoveReadiness stores = new MoveReadiness(ring, nextMembers, reports, silent, limits);
-        Phases phases = new Phases(stores, limits, obstacles);
+        MovePhases phases = new MovePhases(stores, limits, obstacles);
         List<Placement> placements = new ArrayList<>(ring.partitions());
         for (int partition = 0; partition < ring.partitions(); partition++) {
             placements.add(phases.next(partition, ring.placement(partition)));
@@ -82,14 +82,14 @@ final class NextRing {
     /** Returns whether the reports contradict the ring or each other. Such reports may not be used. */
     private boolean isConfused() {
         reports.values().stream()
-                .map(StoreReport::settled)
+                .map(DiskReport::settled)
                 .filter(settled -> settled.isAfter(ring.epoch()))
                 .findFirst()
                 .ifPresent(newer -> obstacles.add(
                         Obstacle.Reason.RING_IS_OLD,
                         "a node has ring epoch " + newer + ", but the recorded epoch is " + ring.epoch()
                                 + ": the recorded ring must first be replaced by the nodes' newer ring"));
-        Map<StoreId, String> nodes = new HashMap<>();
+        Map<DiskId, String> nodes = new HashMap<>();
         for (Target.Node node : target.nodes()) {
             node.disk()
                     .map(disk -> nodes.put(disk.store(), node.name()))
@@ -111,9 +111,9 @@ final class NextRing {
     }
 
     /** @param without stores that get no share */
-    private Plan plan(NextMembers nextMembers, List<Placement> placements, Set<StoreId> without) {
+    private Plan plan(NextMembers nextMembers, List<Placement> placements, Set<DiskId> without) {
         PlanRequest present = PlanRequest.from(ringOf(nextMembers, placements));
-        List<WeightedStore> stores = new ArrayList<>(present.stores());
+        List<WeightedDisk> stores = new ArrayList<>(present.stores());
         stores.addAll(nextMembers.expected());
         stores.removeIf(store -> without.contains(store.store()));
         return PlacementPlanner.plan(
@@ -123,7 +123,7 @@ final class NextRing {
     private void begin(NextMembers nextMembers, List<Placement> placements, Plan plan, MoveReadiness stores) {
         NewMoves starts = new NewMoves(ring.placements(), placements, stores, limits, obstacles);
         starts.begin(plan.table());
-        Set<StoreId> absent = starts.absentReceivers();
+        Set<DiskId> absent = starts.absentReceivers();
         if (!absent.isEmpty()
                 && nextMembers.active() + nextMembers.expected().size() - absent.size() >= ring.factor()) {
             starts.beginUrgent(plan(nextMembers, placements, absent).table());
@@ -131,21 +131,21 @@ final class NextRing {
         starts.explain();
     }
 
-    private void takeBackUnwanted(List<Placement> placements, List<List<StoreId>> table, MoveReadiness stores) {
+    private void takeBackUnwanted(List<Placement> placements, List<List<DiskId>> table, MoveReadiness stores) {
         for (int partition = 0; partition < placements.size(); partition++) {
             Placement now = placements.get(partition);
             if (now.phase() == Placement.Phase.JOINT
                     && !table.get(partition).contains(now.move().orElseThrow().to())
                     && stores.isActive(now.move().orElseThrow().from())) {
-                placements.set(partition, Phases.stable(now, now.owners()));
+                placements.set(partition, MovePhases.stable(now, now.owners()));
             }
         }
     }
 
-    private void dealFirstPlaces(List<Placement> placements, List<List<StoreId>> table) {
+    private void dealFirstPlaces(List<Placement> placements, List<List<DiskId>> table) {
         for (int partition = 0; partition < placements.size(); partition++) {
             if (!placements.get(partition).owners().equals(table.get(partition))) {
-                placements.set(partition, Phases.stable(ring.placement(partition), table.get(partition)));
+                placements.set(partition, MovePhases.stable(ring.placement(partition), table.get(partition)));
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +58,7 @@ public sealed interface RingChange {
      * @param silent stores that have not answered for {@value #SILENT_SECONDS} seconds
      */
     static RingChange next(
-            RingState ring, Target target, Map<StoreId, StoreReport> reports, Set<StoreId> silent, Limits limits) {
+            RingState ring, Target target, Map<DiskId, DiskReport> reports, Set<DiskId> silent, Limits limits) {
         return new NextRing(ring, target, reports, silent, limits).decide();
     }
 }

@@ -1,7 +1,7 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +16,7 @@ import java.util.Set;
  *     owner of a partition
  * @param forced stores that a person removes by force: a partition without another owner starts empty
  */
-public record Target(List<Node> nodes, Set<StoreId> lost, Set<StoreId> forced) {
+public record Target(List<Node> nodes, Set<DiskId> lost, Set<DiskId> forced) {
 
     /**
      * A wanted node.
@@ -29,7 +29,7 @@ public record Target(List<Node> nodes, Set<StoreId> lost, Set<StoreId> forced) {
     public record Node(String name, int weight, Optional<Disk> disk) {}
 
     /** The store that a running node reports, and where the node is. */
-    public record Disk(StoreId store, String zone, Endpoint endpoint) {}
+    public record Disk(DiskId store, String zone, Endpoint endpoint) {}
 
     public Target {
         nodes = List.copyOf(nodes);

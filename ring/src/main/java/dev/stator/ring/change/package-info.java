@@ -3,7 +3,7 @@
  * lost disk is replaced (PROTOCOL §3).
  *
  * <p>{@link dev.stator.ring.change.RingChange#next} decides the next ring from the ring as it is, the {@link
- * dev.stator.ring.change.Target} and what the stores {@link dev.stator.ring.change.StoreReport report}. It keeps
+ * dev.stator.ring.change.Target} and what the stores {@link dev.stator.ring.change.DiskReport report}. It keeps
  * nothing between two calls, so a driver may fail at any point, and another may continue.
  *
  * <p>A driver, be it the operator or the supervisor of a local cluster, repeats this:

@@ -18,7 +18,7 @@ final class CheapestPaths {
     private static final int UNREACHED = Integer.MAX_VALUE;
 
     private final Draft draft;
-    private final Holdings holdings;
+    private final OwnerSlots holdings;
     private final int costMax;
     private final Pool unseen; // nodes whose label is above the current one
     private final int[] label;
@@ -28,7 +28,7 @@ final class CheapestPaths {
     private int leastCost = UNREACHED; // of a path to a node in deficit
 
     /** Finds the paths that cost no more than {@code costMax}. */
-    CheapestPaths(Draft draft, Holdings holdings, int costMax) {
+    CheapestPaths(Draft draft, OwnerSlots holdings, int costMax) {
         this.draft = draft;
         this.holdings = holdings;
         this.costMax = costMax;

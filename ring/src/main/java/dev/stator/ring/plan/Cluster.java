@@ -1,7 +1,7 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * zone of its own, and each node as a host.
  */
 final class Cluster {
-    private final List<WeightedStore> stores;
-    private final Map<StoreId, Integer> numbers;
+    private final List<WeightedDisk> stores;
+    private final Map<DiskId, Integer> numbers;
     private final int[] zoneOf;
     private final int[] weight;
     private final int[][] nodesOf;
@@ -28,9 +28,9 @@ final class Cluster {
     private final long[] hostWeight;
 
     /** @param factor N */
-    Cluster(List<WeightedStore> unordered, int factor) {
+    Cluster(List<WeightedDisk> unordered, int factor) {
         stores = unordered.stream()
-                .sorted(Comparator.comparing(WeightedStore::store))
+                .sorted(Comparator.comparing(WeightedDisk::store))
                 .toList();
         numbers = new HashMap<>(stores.size() * 2);
         zoneOf = new int[stores.size()];
@@ -38,11 +38,11 @@ final class Cluster {
         hostOf = new int[stores.size()];
         hostWeight = new long[stores.size()];
         boolean hasEnoughHosts =
-                stores.stream().map(WeightedStore::zone).distinct().count() >= factor;
+                stores.stream().map(WeightedDisk::zone).distinct().count() >= factor;
         Map<String, Integer> hosts = new HashMap<>();
         SortedMap<String, List<Integer>> byZone = new TreeMap<>();
         for (int node = 0; node < stores.size(); node++) {
-            WeightedStore store = stores.get(node);
+            WeightedDisk store = stores.get(node);
             numbers.put(store.store(), node);
             weight[node] = store.weight();
             String zoneName = hasEnoughHosts ? Location.of(store.zone()).zone() : store.zone();
@@ -103,12 +103,12 @@ final class Cluster {
         return hostWeight[host];
     }
 
-    StoreId store(int node) {
+    DiskId store(int node) {
         return stores.get(node).store();
     }
 
     /** Returns the number of a store, or -1 if the store is not in this cluster. */
-    int number(StoreId store) {
+    int number(DiskId store) {
         return numbers.getOrDefault(store, -1);
     }
 }

@@ -1,9 +1,9 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,12 +15,12 @@ import java.util.List;
  * <ol>
  *   <li>{@link ZoneLimits}: how many owners of a partition each zone may and must have. A host has one at most.
  *   <li>{@link Quotas}: how many replicas each node should hold, by weight under those limits. Exact fractions.
- *   <li>{@link Keep}: all replicas stay where the spread allows it.
+ *   <li>{@link KeptOwners}: all replicas stay where the spread allows it.
  *   <li>{@link Rounding}: quotas become whole numbers, in favour of nodes that hold that many replicas already.
  *   <li>{@link RepairPaths}, as far as they cost no move: replicas are rearranged until no more of them can stay.
- *   <li>{@link Deal}: vacant slots and surplus replicas go directly to nodes below their quota.
+ *   <li>{@link DirectAssignment}: vacant slots and surplus replicas go directly to nodes below their quota.
  *   <li>{@link RepairPaths} again, for the rest, the cheapest first. No other table has fewer moves.
- *   <li>{@link Roles}: the first owner of each partition, which coordinates.
+ *   <li>{@link FirstOwners}: the first owner of each partition, which coordinates.
  * </ol>
  *
  * <p>A plan always reaches every quota and violates no zone, because that is always possible: a partition that gave
@@ -36,20 +36,20 @@ public final class PlacementPlanner {
         Draft draft =
                 new Draft(cluster, spread, quotas, request.factor(), request.partitions(), present(request, cluster));
 
-        Keep.into(draft, quotas);
+        KeptOwners.into(draft, quotas);
         draft.roundQuotas();
         RepairPaths.repairWithoutMoves(draft);
-        int lowerBound = Deal.out(draft);
+        int lowerBound = DirectAssignment.out(draft);
         lowerBound += RepairPaths.repair(draft);
-        Roles.assign(draft);
+        FirstOwners.assign(draft);
         return report(draft, quotas, spread, lowerBound);
     }
 
     /** Returns the first ring of a cluster, epoch 1. Its ACTIVE members own the partitions. */
     public static RingState firstRing(String clusterId, List<Member> members, int factor, int partitions) {
-        List<WeightedStore> stores = members.stream()
+        List<WeightedDisk> stores = members.stream()
                 .filter(member -> member.state() == Member.State.ACTIVE)
-                .map(WeightedStore::of)
+                .map(WeightedDisk::of)
                 .toList();
         return plan(PlanRequest.initial(stores, factor, partitions)).toRing(clusterId, RingEpoch.NONE.next(), members);
     }
@@ -58,8 +58,8 @@ public final class PlacementPlanner {
         int[] present = new int[request.partitions() * request.factor()];
         Arrays.fill(present, -1);
         int slot = 0;
-        for (List<StoreId> owners : request.present()) {
-            for (StoreId owner : owners) {
+        for (List<DiskId> owners : request.present()) {
+            for (DiskId owner : owners) {
                 present[slot++] = cluster.number(owner);
             }
         }
@@ -71,9 +71,9 @@ public final class PlacementPlanner {
         int[] firsts = new int[cluster.size()];
         int zoneViolations = 0;
         int nodeViolations = 0;
-        List<List<StoreId>> table = new ArrayList<>(draft.partitions());
+        List<List<DiskId>> table = new ArrayList<>(draft.partitions());
         for (int partition = 0; partition < draft.partitions(); partition++) {
-            StoreId[] owners = new StoreId[draft.factor()];
+            DiskId[] owners = new DiskId[draft.factor()];
             int[] nodes = new int[draft.factor()];
             for (int i = 0; i < nodes.length; i++) {
                 int slot = draft.firstSlot(partition) + i;
@@ -85,7 +85,7 @@ public final class PlacementPlanner {
             nodeViolations += Arrays.stream(nodes).distinct().count() == nodes.length ? 0 : 1;
             table.add(List.of(owners));
         }
-        double[] firstTargets = Roles.targets(draft);
+        double[] firstTargets = FirstOwners.targets(draft);
         List<Plan.Share> shares = new ArrayList<>(cluster.size());
         for (int node = 0; node < cluster.size(); node++) {
             shares.add(new Plan.Share(

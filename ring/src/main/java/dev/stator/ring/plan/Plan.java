@@ -1,10 +1,10 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.List;
 import java.util.Set;
 
@@ -23,7 +23,7 @@ import java.util.Set;
  */
 public record Plan(
         int factor,
-        List<List<StoreId>> table,
+        List<List<DiskId>> table,
         List<Share> shares,
         int moves,
         int lowerBound,
@@ -38,7 +38,7 @@ public record Plan(
      * @param firstTarget the partitions it should coordinate
      * @param firsts the partitions it coordinates in the table
      */
-    public record Share(StoreId store, double quota, int load, double firstTarget, int firsts) {
+    public record Share(DiskId store, double quota, int load, double firstTarget, int firsts) {
 
         /** How far the load is from the quota, in replicas. */
         public double deviation() {

@@ -1,9 +1,9 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.Set;
  * @param present the owners per partition, or an empty list where nothing is placed yet. It may break every rule: name
  *     stores that are gone, or put two owners into one zone
  */
-public record PlanRequest(List<WeightedStore> stores, int factor, int partitions, List<List<StoreId>> present) {
+public record PlanRequest(List<WeightedDisk> stores, int factor, int partitions, List<List<DiskId>> present) {
     public static final int MAX_PARTITIONS = 1 << 20;
 
     public PlanRequest {
@@ -27,8 +27,8 @@ public record PlanRequest(List<WeightedStore> stores, int factor, int partitions
         if (partitions < 1 || partitions > MAX_PARTITIONS) {
             throw new IllegalArgumentException("partitions must be 1.." + MAX_PARTITIONS + ", not " + partitions);
         }
-        Set<StoreId> distinct = new HashSet<>();
-        for (WeightedStore store : stores) {
+        Set<DiskId> distinct = new HashSet<>();
+        for (WeightedDisk store : stores) {
             if (!distinct.add(store.store())) {
                 throw new IllegalArgumentException("a node is listed twice: " + store.store());
             }
@@ -40,7 +40,7 @@ public record PlanRequest(List<WeightedStore> stores, int factor, int partitions
             throw new IllegalArgumentException(
                     "the present table has " + present.size() + " partitions, not " + partitions);
         }
-        for (List<StoreId> owners : present) {
+        for (List<DiskId> owners : present) {
             if (owners.size() != factor) {
                 throw new IllegalArgumentException("the factor is " + factor + ", not that of " + owners);
             }
@@ -48,7 +48,7 @@ public record PlanRequest(List<WeightedStore> stores, int factor, int partitions
     }
 
     /** Returns a request for a first placement. */
-    public static PlanRequest initial(List<WeightedStore> stores, int factor, int partitions) {
+    public static PlanRequest initial(List<WeightedDisk> stores, int factor, int partitions) {
         return new PlanRequest(stores, factor, partitions, List.of());
     }
 
@@ -57,12 +57,12 @@ public record PlanRequest(List<WeightedStore> stores, int factor, int partitions
      * counts as made.
      */
     public static PlanRequest from(RingState ring) {
-        List<WeightedStore> stores = ring.members().values().stream()
+        List<WeightedDisk> stores = ring.members().values().stream()
                 .filter(member ->
                         member.state() == Member.State.ACTIVE && !ring.removed().contains(member.id()))
-                .map(WeightedStore::of)
+                .map(WeightedDisk::of)
                 .toList();
-        List<List<StoreId>> present =
+        List<List<DiskId>> present =
                 ring.placements().stream().map(Placement::newOwners).toList();
         return new PlanRequest(stores, ring.factor(), ring.partitions(), present);
     }

@@ -30,14 +30,14 @@ final class RepairPaths {
     private static final int NONE = -1;
 
     private final Draft draft;
-    private final Holdings holdings;
+    private final OwnerSlots holdings;
     private final CheapestPaths cheapestPaths;
     private final int[] layerOf;
     private final List<Map<Integer, Pool>> layers = new ArrayList<>(); // nodes that may still lead to an end, by label
     private final int[] next; // per node its next step: 0 is a trade, i the slot i - 1
     private final List<Step> taken = new ArrayList<>(); // of the chain being run, the last first
 
-    private RepairPaths(Draft draft, Holdings holdings, CheapestPaths cheapestPaths) {
+    private RepairPaths(Draft draft, OwnerSlots holdings, CheapestPaths cheapestPaths) {
         this.draft = draft;
         this.holdings = holdings;
         this.cheapestPaths = cheapestPaths;
@@ -67,7 +67,7 @@ final class RepairPaths {
         int cost = 0;
         boolean progress = draft.hasSurplus();
         while (progress) {
-            Holdings holdings = new Holdings(draft);
+            OwnerSlots holdings = new OwnerSlots(draft);
             RepairPaths repairPaths = new RepairPaths(draft, holdings, new CheapestPaths(draft, holdings, costMax));
             int ran = repairPaths.cheapestPaths.leadSomewhere() ? repairPaths.run() : 0;
             cost += ran * repairPaths.cheapestPaths.leastCost();

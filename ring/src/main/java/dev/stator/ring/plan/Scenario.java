@@ -1,7 +1,7 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +37,7 @@ public record Scenario(String name, int factor, int partitions, List<Step> steps
         if (steps.isEmpty()) {
             throw new IllegalArgumentException("a scenario has at least one step");
         }
-        Map<String, StoreId> ids = ids(steps);
+        Map<String, DiskId> ids = ids(steps);
         for (int i = 0; i < steps.size(); i++) {
             Set<String> names = new HashSet<>();
             for (Node node : steps.get(i).nodes()) {
@@ -59,8 +59,8 @@ public record Scenario(String name, int factor, int partitions, List<Step> steps
      * @param nanoTime the caller's clock, in nanoseconds, since this module reads no clock
      */
     public void run(LongSupplier nanoTime, Consumer<StepReport> reports) {
-        Map<String, StoreId> ids = ids(steps);
-        List<List<StoreId>> table = List.of();
+        Map<String, DiskId> ids = ids(steps);
+        List<List<DiskId>> table = List.of();
         for (int i = 0; i < steps.size(); i++) {
             long start = nanoTime.getAsLong();
             Plan plan =
@@ -72,33 +72,33 @@ public record Scenario(String name, int factor, int partitions, List<Step> steps
     }
 
     /** Makes a storeId for each node, from the rank of its name among all names. */
-    private static Map<String, StoreId> ids(List<Step> steps) {
+    private static Map<String, DiskId> ids(List<Step> steps) {
         Set<String> names = new TreeSet<>();
         for (Step step : steps) {
             step.nodes().forEach(node -> names.add(node.name()));
         }
-        Map<String, StoreId> ids = new TreeMap<>();
+        Map<String, DiskId> ids = new TreeMap<>();
         for (String name : names) {
-            ids.put(name, new StoreId(0, ids.size() + 1L));
+            ids.put(name, new DiskId(0, ids.size() + 1L));
         }
         return ids;
     }
 
-    private static List<WeightedStore> capacities(Step step, Map<String, StoreId> ids) {
-        List<WeightedStore> capacities = new ArrayList<>();
+    private static List<WeightedDisk> capacities(Step step, Map<String, DiskId> ids) {
+        List<WeightedDisk> capacities = new ArrayList<>();
         for (Node node : step.nodes()) {
-            StoreId id = ids.get(node.name());
+            DiskId id = ids.get(node.name());
             if (id == null) {
                 throw new IllegalStateException("no id for " + node.name());
             }
-            if (node.weight() < 1 || node.weight() > Member.MAX_WEIGHT) { // WeightedStore would report the storeId
+            if (node.weight() < 1 || node.weight() > Member.MAX_WEIGHT) { // WeightedDisk would report the storeId
                 throw new IllegalArgumentException(
                         node.name() + ": the weight must be 1.." + Member.MAX_WEIGHT + ", not " + node.weight());
             }
             if (node.zone().isEmpty()) {
                 throw new IllegalArgumentException(node.name() + ": a node needs a zone");
             }
-            capacities.add(new WeightedStore(id, node.zone(), node.weight()));
+            capacities.add(new WeightedDisk(id, node.zone(), node.weight()));
         }
         return capacities;
     }

@@ -1,8 +1,8 @@
 package dev.stator.ring.plan;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,13 +16,13 @@ public final class Shares {
      * Returns the shares by the weights of the active members, under the planner's caps. Other members have a share of
      * 0.
      */
-    public static SortedMap<StoreId, Double> target(RingState ring) {
+    public static SortedMap<DiskId, Double> target(RingState ring) {
         PlanRequest request = PlanRequest.from(ring);
         Cluster cluster = new Cluster(request.stores(), request.factor());
         Quotas quotas =
                 new Quotas(cluster, new ZoneLimits(cluster, request.factor()), request.factor(), request.partitions());
         double all = (double) request.factor() * request.partitions();
-        SortedMap<StoreId, Double> shares = new TreeMap<>();
+        SortedMap<DiskId, Double> shares = new TreeMap<>();
         ring.members().keySet().forEach(store -> shares.put(store, 0.0));
         request.stores()
                 .forEach(store -> shares.put(
@@ -31,13 +31,13 @@ public final class Shares {
     }
 
     /** Returns the shares in the ring's table. */
-    public static SortedMap<StoreId, Double> actual(RingState ring) {
-        Map<StoreId, Integer> replicas = new HashMap<>();
+    public static SortedMap<DiskId, Double> actual(RingState ring) {
+        Map<DiskId, Integer> replicas = new HashMap<>();
         for (Placement placement : ring.placements()) {
             placement.owners().forEach(store -> replicas.merge(store, 1, Integer::sum));
         }
         double all = (double) ring.factor() * ring.partitions();
-        SortedMap<StoreId, Double> shares = new TreeMap<>();
+        SortedMap<DiskId, Double> shares = new TreeMap<>();
         ring.members().keySet().forEach(store -> shares.put(store, replicas.getOrDefault(store, 0) / all));
         return shares;
     }

@@ -9,10 +9,10 @@
  *       fewer than N hosts.
  *   <li>Every store holds its quota, rounded down or up. The quota is its weighted share, as far as (a) allows it:
  *       {@link dev.stator.ring.plan.Quotas}, {@link dev.stator.ring.plan.Rounding}.
- *   <li>No plan that keeps (a) and (b) moves fewer replicas: {@link dev.stator.ring.plan.Keep}, {@link
- *       dev.stator.ring.plan.Deal}, {@link dev.stator.ring.plan.RepairPaths}.
- *   <li>Stores coordinate requests in proportion to their weights: {@link dev.stator.ring.plan.Roles}.
- *   <li>Equal requests give equal plans: {@link dev.stator.ring.plan.Chance} replaces random numbers.
+ *   <li>No plan that keeps (a) and (b) moves fewer replicas: {@link dev.stator.ring.plan.KeptOwners}, {@link
+ *       dev.stator.ring.plan.DirectAssignment}, {@link dev.stator.ring.plan.RepairPaths}.
+ *   <li>Stores coordinate requests in proportion to their weights: {@link dev.stator.ring.plan.FirstOwners}.
+ *   <li>Equal requests give equal plans: {@link dev.stator.ring.plan.HashedChoice} replaces random numbers.
  * </ol>
  *
  * <p>Planning is a flow of N·Q replicas:

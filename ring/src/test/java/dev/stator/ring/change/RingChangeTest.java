@@ -2,12 +2,12 @@ package dev.stator.ring.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,9 +26,9 @@ class RingChangeTest {
     private static final Limits LIMITS = new Limits(2, 2, 4);
 
     private List<String> names = List.of("1", "2", "x", "y"); // of all members
-    private final Map<StoreId, StoreReport> reports = new HashMap<>();
-    private final Set<StoreId> silent = new HashSet<>();
-    private final Set<StoreId> removed = new HashSet<>();
+    private final Map<DiskId, DiskReport> reports = new HashMap<>();
+    private final Set<DiskId> silent = new HashSet<>();
+    private final Set<DiskId> removed = new HashSet<>();
 
     /** Lists the reports of the stores and the resulting placement. A store without a report does not answer. */
     @ParameterizedTest
@@ -84,15 +84,15 @@ class RingChangeTest {
         }
     }
 
-    private void learn(StoreId store, String what) {
+    private void learn(DiskId store, String what) {
         switch (what) {
             case "settled" -> reports.put(store, report(EPOCH, Set.of()));
             case "unfilled" -> reports.put(store, report(EPOCH, Set.of(0)));
             case "behind" -> reports.put(store, report(new RingEpoch(6), Set.of()));
             case "filling" ->
-                reports.put(store, new StoreReport(EPOCH, Set.of(), false, 0, false, StoreReport.Disk.FILLING));
+                reports.put(store, new DiskReport(EPOCH, Set.of(), false, 0, false, DiskReport.Disk.FILLING));
             case "doubted" ->
-                reports.put(store, new StoreReport(EPOCH, Set.of(), false, 0, true, StoreReport.Disk.IN_DOUBT));
+                reports.put(store, new DiskReport(EPOCH, Set.of(), false, 0, true, DiskReport.Disk.IN_DOUBT));
             case "silent" -> silent.add(store);
             case "removed" -> removed.add(store);
             default -> throw new IllegalArgumentException(what);
@@ -267,23 +267,23 @@ class RingChangeTest {
         reportAll();
         RingState ring = ring(Placement.Phase.STABLE, removed);
         Target target = wanted("1", "2", "y", "z");
-        StoreId planned = movedTo(publish(ring, target));
+        DiskId planned = movedTo(publish(ring, target));
 
         reports.remove(planned);
         learn(planned, state);
 
-        StoreId other = planned.equals(id("y")) ? id("z") : id("y");
+        DiskId other = planned.equals(id("y")) ? id("z") : id("y");
         assertThat(movedTo(publish(ring, target))).isEqualTo(other);
     }
 
-    private static StoreId movedTo(RingChange.Publish next) {
+    private static DiskId movedTo(RingChange.Publish next) {
         return next.ring().placement(0).move().orElseThrow().to();
     }
 
     @Test
     void emptyDiskReplacesTheLostDiskOfItsNode() {
         reportAll();
-        StoreId fresh = new StoreId(5, 5);
+        DiskId fresh = new DiskId(5, 5);
 
         RingChange.Publish next = publish(ring(Placement.Phase.STABLE, Set.of()), with("1", fresh));
 
@@ -294,7 +294,7 @@ class RingChangeTest {
 
     @Test
     void theLastOwnerOfAPartitionIsRemovedByForceOnly() {
-        Set<StoreId> lost = Set.of(id("1"), id("2"), id("x"));
+        Set<DiskId> lost = Set.of(id("1"), id("2"), id("x"));
         RingState ring = ring(Placement.Phase.STABLE, Set.of());
         List<Target.Node> nodes = wanted("1", "2", "y").nodes();
 
@@ -310,16 +310,16 @@ class RingChangeTest {
         RingState ring = at(Placement.stable(4, List.of(id("1"), id("2"), id("y"))), Set.of());
         reportAll();
 
-        reports.put(id("x"), new StoreReport(EPOCH, Set.of(), false, 0, false, StoreReport.Disk.OK));
+        reports.put(id("x"), new DiskReport(EPOCH, Set.of(), false, 0, false, DiskReport.Disk.OK));
         assertThat(hold(ring, wanted("1", "2", "y")).reason()).isEqualTo(Obstacle.Reason.STORE_LEAVING);
-        reports.put(id("x"), new StoreReport(EPOCH, Set.of(), true, 12, false, StoreReport.Disk.OK));
+        reports.put(id("x"), new DiskReport(EPOCH, Set.of(), true, 12, false, DiskReport.Disk.OK));
         assertThat(hold(ring, wanted("1", "2", "y")).message()).contains("x", "12 hints");
-        reports.put(id("x"), new StoreReport(new RingEpoch(6), Set.of(), true, 0, false, StoreReport.Disk.OK));
+        reports.put(id("x"), new DiskReport(new RingEpoch(6), Set.of(), true, 0, false, DiskReport.Disk.OK));
         assertThat(hold(ring, wanted("1", "2", "y")).reason()).isEqualTo(Obstacle.Reason.STORE_LEAVING);
         reports.remove(id("x"));
         assertThat(hold(ring, wanted("1", "2", "y")).message()).contains("x", "is unreachable");
 
-        reports.put(id("x"), new StoreReport(EPOCH, Set.of(), true, 0, false, StoreReport.Disk.OK));
+        reports.put(id("x"), new DiskReport(EPOCH, Set.of(), true, 0, false, DiskReport.Disk.OK));
         assertThat(publish(ring, wanted("1", "2", "y")).ring().member(id("x")))
                 .map(Member::state)
                 .contains(Member.State.LEFT);
@@ -382,17 +382,17 @@ class RingChangeTest {
         names.forEach(name -> reports.put(id(name), report(EPOCH, Set.of())));
     }
 
-    private static StoreReport report(RingEpoch settled, Set<Integer> unfilled) {
-        return new StoreReport(settled, unfilled, false, 0, false, StoreReport.Disk.OK);
+    private static DiskReport report(RingEpoch settled, Set<Integer> unfilled) {
+        return new DiskReport(settled, unfilled, false, 0, false, DiskReport.Disk.OK);
     }
 
-    private RingState ring(Placement.Phase phase, Set<StoreId> removed) {
+    private RingState ring(Placement.Phase phase, Set<DiskId> removed) {
         Optional<Placement.Move> move =
                 phase == Placement.Phase.STABLE ? Optional.empty() : Optional.of(new Placement.Move(id("x"), id("y")));
         return at(new Placement(4, phase, List.of(id("1"), id("2"), id("x")), move), removed);
     }
 
-    private RingState at(Placement placement, Set<StoreId> removed) {
+    private RingState at(Placement placement, Set<DiskId> removed) {
         return new RingState("c", EPOCH, 3, members(), List.of(placement), removed);
     }
 
@@ -416,7 +416,7 @@ class RingChangeTest {
     }
 
     /** Nodes 1, 2 and y, one of them on this disk. */
-    private Target with(String name, StoreId store) {
+    private Target with(String name, DiskId store) {
         List<Target.Node> nodes = new ArrayList<>(wanted("1", "2", "y").nodes());
         nodes.replaceAll(node -> node.name().equals(name)
                 ? new Target.Node(name, 100, Optional.of(new Target.Disk(store, "z" + name, endpoint(name))))
@@ -428,11 +428,11 @@ class RingChangeTest {
         return new Endpoint(name, 8443, 7000);
     }
 
-    private static StoreId id(String name) {
-        return new StoreId(0, name.charAt(0));
+    private static DiskId id(String name) {
+        return new DiskId(0, name.charAt(0));
     }
 
-    private static String name(StoreId store) {
+    private static String name(DiskId store) {
         return String.valueOf((char) store.low());
     }
 }

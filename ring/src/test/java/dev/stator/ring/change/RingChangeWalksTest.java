@@ -2,13 +2,13 @@ package dev.stator.ring.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.Plan;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,14 +69,14 @@ class RingChangeWalksTest {
 
     /** Returns the moves that the planner needs for the whole change at once. */
     private static int fewest(SimulatedCluster cluster) {
-        List<WeightedStore> capacities = cluster.target().nodes().stream()
+        List<WeightedDisk> capacities = cluster.target().nodes().stream()
                 .filter(node -> node.weight() > 0)
-                .map(node -> new WeightedStore(
+                .map(node -> new WeightedDisk(
                         node.disk().orElseThrow().store(),
                         node.disk().orElseThrow().zone(),
                         node.weight()))
                 .toList();
-        List<List<StoreId>> present =
+        List<List<DiskId>> present =
                 cluster.ring.placements().stream().map(Placement::owners).toList();
         return PlacementPlanner.plan(new PlanRequest(capacities, cluster.factor, cluster.partitions, present))
                 .lowerBound();
@@ -87,7 +87,7 @@ class RingChangeWalksTest {
         cluster.stores.values().forEach(store -> {
             store.isUp = !store.isLost;
             store.isInDoubt = false;
-            store.disk = StoreReport.Disk.OK;
+            store.disk = DiskReport.Disk.OK;
             store.hints = 0;
         });
         RingChange next = new RingChange.Done();

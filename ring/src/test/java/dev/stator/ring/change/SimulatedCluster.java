@@ -1,14 +1,14 @@
 package dev.stator.ring.change;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
-import dev.stator.ring.plan.WeightedStore;
+import dev.stator.ring.plan.WeightedDisk;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,14 +32,14 @@ final class SimulatedCluster {
     final int factor;
     final Limits limits;
     final int partitions;
-    final SortedMap<String, SimulatedStore> nodes = new TreeMap<>(); // the disk that each running or stopped node has
-    final Map<StoreId, SimulatedStore> stores = new HashMap<>();
+    final SortedMap<String, SimulatedNode> nodes = new TreeMap<>(); // the disk that each running or stopped node has
+    final Map<DiskId, SimulatedNode> stores = new HashMap<>();
     final Map<String, Integer> wanted = new TreeMap<>(); // names and weights
     private final int zones;
     private final List<List<Placement>> history = new ArrayList<>(); // of each partition, by placement version
     private final long[] acknowledged;
-    private final Map<StoreId, StoreReport> reports = new HashMap<>();
-    private final Set<StoreId> forced = new HashSet<>();
+    private final Map<DiskId, DiskReport> reports = new HashMap<>();
+    private final Set<DiskId> forced = new HashSet<>();
     private int made;
     int begun;
     RingState ring;
@@ -58,23 +58,23 @@ final class SimulatedCluster {
         for (int i = 0; i < Math.max(size, factor); i++) {
             String name = "n" + i;
             wanted.put(name, 100);
-            SimulatedStore store = start(name);
+            SimulatedNode store = start(name);
             members.add(new Member(store.id, name, zone(name), 100, Member.State.ACTIVE, endpoint(name)));
         }
         ring = PlacementPlanner.plan(PlanRequest.initial(
-                        members.stream().map(WeightedStore::of).toList(), factor, partitions))
+                        members.stream().map(WeightedDisk::of).toList(), factor, partitions))
                 .toRing("c", new RingEpoch(1), members);
         ring.placements().forEach(placement -> history.add(new ArrayList<>(List.of(placement))));
     }
 
-    private SimulatedStore start(String name) {
-        SimulatedStore store = new SimulatedStore(new StoreId(random.nextInt(3), ++made), partitions);
+    private SimulatedNode start(String name) {
+        SimulatedNode store = new SimulatedNode(new DiskId(random.nextInt(3), ++made), partitions);
         nodes.put(name, store);
         stores.put(store.id, store);
         return store;
     }
 
-    private SimulatedStore store(StoreId id) {
+    private SimulatedNode store(DiskId id) {
         return Optional.ofNullable(stores.get(id)).orElseThrow();
     }
 
@@ -119,9 +119,9 @@ final class SimulatedCluster {
      * Lets some time pass: some stores do a part of their work, then the driver may take a step, and a fault may occur.
      */
     void pass(boolean hasFaults) {
-        List<SimulatedStore> living =
+        List<SimulatedNode> living =
                 stores.values().stream().filter(store -> !store.isLost).toList();
-        for (SimulatedStore store : living) {
+        for (SimulatedNode store : living) {
             for (int i = 0; i < 6; i++) {
                 act(store, random.nextInt(12));
                 check();
@@ -136,7 +136,7 @@ final class SimulatedCluster {
         }
     }
 
-    private void act(SimulatedStore store, int event) {
+    private void act(SimulatedNode store, int event) {
         switch (event) {
             case 0, 1, 2 -> learn(store);
             case 3, 4 -> settle(store);
@@ -151,11 +151,11 @@ final class SimulatedCluster {
         }
     }
 
-    private void injectFault(SimulatedStore store) {
+    private void injectFault(SimulatedNode store) {
         switch (random.nextInt(9)) {
             case 0, 1, 2 -> store.isUp = !store.isUp;
             case 3 -> store.isInDoubt = !store.isInDoubt;
-            case 4 -> store.disk = random.nextBoolean() ? StoreReport.Disk.OK : StoreReport.Disk.FILLING;
+            case 4 -> store.disk = random.nextBoolean() ? DiskReport.Disk.OK : DiskReport.Disk.FILLING;
             case 5 -> retarget();
             case 6 -> runWantedNodes();
             case 7 -> reports.clear(); // another driver takes over
@@ -170,7 +170,7 @@ final class SimulatedCluster {
         }
     }
 
-    void learn(SimulatedStore store) {
+    void learn(SimulatedNode store) {
         if (store.isUp
                 && !ring.removed().contains(store.id)
                 && ring.member(store.id).isPresent()) {
@@ -178,13 +178,13 @@ final class SimulatedCluster {
         }
     }
 
-    void settle(SimulatedStore store) {
+    void settle(SimulatedNode store) {
         if (store.serves()) {
             store.settled = store.ring;
         }
     }
 
-    void report(SimulatedStore store) {
+    void report(SimulatedNode store) {
         if (store.isUp && !store.isLost) {
             reports.put(store.id, store.report());
         } else {
@@ -192,8 +192,8 @@ final class SimulatedCluster {
         }
     }
 
-    void fill(SimulatedStore store, int partition) {
-        if (!store.serves() || store.ring.isEmpty() || store.disk != StoreReport.Disk.OK) {
+    void fill(SimulatedNode store, int partition) {
+        if (!store.serves() || store.ring.isEmpty() || store.disk != DiskReport.Disk.OK) {
             return;
         }
         RingState known = store.ring.get();
@@ -202,14 +202,14 @@ final class SimulatedCluster {
                 || !placement.move().orElseThrow().to().equals(store.id)) {
             return;
         }
-        StoreId from = placement.move().orElseThrow().from();
+        DiskId from = placement.move().orElseThrow().from();
         boolean isRemoved = known.removed().contains(from);
-        List<StoreId> sources = new ArrayList<>(isRemoved ? placement.owners() : List.of(from));
+        List<DiskId> sources = new ArrayList<>(isRemoved ? placement.owners() : List.of(from));
         sources.removeAll(known.removed());
         int needed = isRemoved ? Math.min(factor - limits.writeQuorum() + 1, sources.size()) : 1;
         long theirs = 0;
-        for (StoreId source : sources) {
-            SimulatedStore other = store(source);
+        for (DiskId source : sources) {
+            SimulatedNode other = store(source);
             if (needed > 0
                     && other.serves()
                     && other.settled.isPresent()
@@ -224,7 +224,7 @@ final class SimulatedCluster {
         }
     }
 
-    private void put(SimulatedStore coordinator, int partition) {
+    private void put(SimulatedNode coordinator, int partition) {
         int write = Long.SIZE - Long.numberOfLeadingZeros(allWrites(partition));
         if (!coordinator.serves() || coordinator.ring.isEmpty() || write >= 63) {
             return;
@@ -234,9 +234,9 @@ final class SimulatedCluster {
         if (!placement.readers().contains(coordinator.id)) {
             return;
         }
-        Set<StoreId> wrote = new HashSet<>();
-        for (StoreId owner : placement.writers()) {
-            SimulatedStore store = store(owner);
+        Set<DiskId> wrote = new HashSet<>();
+        for (DiskId owner : placement.writers()) {
+            SimulatedNode store = store(owner);
             if (store.serves() && !view.removed().contains(owner) && random.nextInt(4) > 0) {
                 store.learn(view);
                 if (store.version(partition) == placement.version()) {
@@ -261,7 +261,7 @@ final class SimulatedCluster {
 
     private long allWrites(int partition) {
         long all = acknowledged[partition];
-        for (SimulatedStore store : stores.values()) {
+        for (SimulatedNode store : stores.values()) {
             all |= store.writes[partition];
         }
         return all;
@@ -272,7 +272,7 @@ final class SimulatedCluster {
         for (int p = 0; p < partitions; p++) {
             int partition = p;
             int version = ring.placement(p).version();
-            List<SimulatedStore> readers = ring.placement(p).readers().stream()
+            List<SimulatedNode> readers = ring.placement(p).readers().stream()
                     .map(this::store)
                     .filter(store -> store.serves() && store.version(partition) == version)
                     .toList();
@@ -285,7 +285,7 @@ final class SimulatedCluster {
     /** Starts the pods of wanted nodes, and stops the pods of nodes that have left, whose disks are kept or deleted. */
     void runWantedNodes() {
         for (String name : wanted.keySet()) {
-            SimulatedStore store = nodes.get(name);
+            SimulatedNode store = nodes.get(name);
             if (store != null && ring.removed().contains(store.id)) { // a person deletes its disk
                 store.isLost = true;
                 store.isUp = false;
@@ -295,7 +295,7 @@ final class SimulatedCluster {
             }
         }
         for (Member member : ring.members().values()) {
-            SimulatedStore store = store(member.id());
+            SimulatedNode store = store(member.id());
             if (member.state() == Member.State.LEFT && !wanted.containsKey(member.name()) && random.nextBoolean()) {
                 store.isLost = true;
                 nodes.remove(member.name(), store);
@@ -305,7 +305,7 @@ final class SimulatedCluster {
 
     /** Loses a disk, at a time when every owner has every write. */
     private void wipe() {
-        Map.Entry<String, SimulatedStore> node = List.copyOf(nodes.entrySet()).get(random.nextInt(nodes.size()));
+        Map.Entry<String, SimulatedNode> node = List.copyOf(nodes.entrySet()).get(random.nextInt(nodes.size()));
         if (isMissingSomewhere()) {
             return;
         }
@@ -315,7 +315,7 @@ final class SimulatedCluster {
     }
 
     /** Removes a store by force, at a time when every owner has every write. Its process goes on. */
-    private void force(SimulatedStore store) {
+    private void force(SimulatedNode store) {
         if (!isMissingSomewhere() && quorum() > 1 && ring.member(store.id).isPresent()) {
             forced.add(store.id);
         }
@@ -324,8 +324,8 @@ final class SimulatedCluster {
     private boolean isMissingSomewhere() {
         for (int p = 0; p < partitions; p++) {
             Placement placement = ring.placement(p);
-            for (StoreId owner : placement.writers()) {
-                SimulatedStore other = store(owner);
+            for (DiskId owner : placement.writers()) {
+                SimulatedNode other = store(owner);
                 if (other.isLost
                         || forced.contains(owner)
                         || factor < 3
@@ -346,7 +346,7 @@ final class SimulatedCluster {
                 Optional.ofNullable(nodes.get(name))
                         .filter(store -> store.isUp && !store.isLost)
                         .map(store -> new Target.Disk(store.id, zone(name), endpoint(name))))));
-        Set<StoreId> lost = new HashSet<>(); // disks of nodes that will not return
+        Set<DiskId> lost = new HashSet<>(); // disks of nodes that will not return
         for (Member member : ring.members().values()) {
             if (store(member.id()).isLost && !wanted.containsKey(member.name())) {
                 lost.add(member.id());
@@ -357,7 +357,7 @@ final class SimulatedCluster {
 
     /** Lets the driver take a step and record the ring. */
     RingChange drive() {
-        Set<StoreId> silent = new HashSet<>();
+        Set<DiskId> silent = new HashSet<>();
         stores.values().stream()
                 .filter(store -> !store.isUp && random.nextBoolean())
                 .forEach(store -> silent.add(store.id));
@@ -383,7 +383,7 @@ final class SimulatedCluster {
         int quorum = quorum();
         for (int p = 0; p < partitions; p++) {
             int oldest = Integer.MAX_VALUE;
-            for (SimulatedStore store : stores.values()) {
+            for (SimulatedNode store : stores.values()) {
                 oldest = store.isLost ? oldest : Math.min(oldest, Math.max(1, store.version(p)));
             }
             for (Placement placement :
@@ -402,8 +402,8 @@ final class SimulatedCluster {
         long lackedByOne = 0; // one bit for each write that a reader lacks
         long lackedByTwo = 0;
         long lackedByThree = 0;
-        for (StoreId reader : placement.readers()) {
-            SimulatedStore store = store(reader);
+        for (DiskId reader : placement.readers()) {
+            SimulatedNode store = store(reader);
             if (!store.isLost && store.version(partition) <= placement.version()) {
                 long lacks = acknowledged[partition] & ~store.writes[partition];
                 lackedByThree |= lackedByTwo & lacks;

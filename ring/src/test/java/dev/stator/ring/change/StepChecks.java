@@ -2,9 +2,9 @@ package dev.stator.ring.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,13 +15,13 @@ final class StepChecks {
     private StepChecks() {}
 
     /** Returns the number of moves that begin. */
-    static int check(RingState before, RingState after, Limits limits, Map<StoreId, SimulatedStore> stores) {
+    static int check(RingState before, RingState after, Limits limits, Map<DiskId, SimulatedNode> stores) {
         assertThat(after.epoch()).isEqualTo(before.epoch().next());
         assertThat(after.removed()).containsAll(before.removed());
         assertThat(after.members().keySet()).containsAll(before.members().keySet());
-        Map<StoreId, Integer> filling = new HashMap<>();
-        Map<StoreId, Integer> filled = new HashMap<>(); // in this step
-        Set<StoreId> receivers = new HashSet<>(); // of moves that begin
+        Map<DiskId, Integer> filling = new HashMap<>();
+        Map<DiskId, Integer> filled = new HashMap<>(); // in this step
+        Set<DiskId> receivers = new HashSet<>(); // of moves that begin
         int begun = 0;
         for (int p = 0; p < before.partitions(); p++) {
             Placement old = before.placement(p);
@@ -43,8 +43,7 @@ final class StepChecks {
                 case READ_NEW -> {
                     assertThat(old.phase()).isEqualTo(Placement.Phase.JOINT);
                     assertThat(now.move()).isEqualTo(old.move());
-                    SimulatedStore receiver =
-                            stores.get(now.move().orElseThrow().to());
+                    SimulatedNode receiver = stores.get(now.move().orElseThrow().to());
                     assertThat(receiver == null || !receiver.hasFilled(p, old.version()))
                             .as("partition %d is read at a store without its data", p)
                             .isFalse();

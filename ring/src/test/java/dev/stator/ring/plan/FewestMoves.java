@@ -1,6 +1,6 @@
 package dev.stator.ring.plan;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,9 +28,9 @@ final class FewestMoves {
     private long solve(PlanRequest request, Rules rules) {
         int source = vertex();
         int sink = vertex();
-        Map<StoreId, Integer> stores = new HashMap<>();
+        Map<DiskId, Integer> stores = new HashMap<>();
         long musts = 0;
-        for (WeightedStore store : request.stores()) {
+        for (WeightedDisk store : request.stores()) {
             int vertex = vertex();
             stores.put(store.store(), vertex);
             double quota = rules.quota(store.store());
@@ -52,7 +52,7 @@ final class FewestMoves {
                 musts += rules.least(zone);
             }
             Map<String, Integer> hosts = new HashMap<>();
-            for (WeightedStore store : request.stores()) {
+            for (WeightedDisk store : request.stores()) {
                 int host = hosts.computeIfAbsent(rules.host(store.store()), any -> {
                     int vertex = vertex();
                     edge(zones.getOrDefault(rules.zone(store.store()), -1), vertex, 1, 0);

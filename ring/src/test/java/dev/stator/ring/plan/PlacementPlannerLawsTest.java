@@ -2,7 +2,7 @@ package dev.stator.ring.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +17,7 @@ class PlacementPlannerLawsTest {
     void smallClustersArePlannedWithTheFewestPossibleMoves() {
         for (long seed = 0; seed < 2_000; seed++) {
             RandomCluster cluster = new RandomCluster(seed, 4, 5, 8);
-            List<List<StoreId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
+            List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
                 PlanRequest request = new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, present);
                 String story = "seed " + seed + " step " + step;
@@ -40,7 +40,7 @@ class PlacementPlannerLawsTest {
     void middlingClustersKeepAllRulesThroughJoinsLeavesAndEdits() {
         for (long seed = 10_000; seed < 10_200; seed++) {
             RandomCluster cluster = new RandomCluster(seed, 7, 10, 60);
-            List<List<StoreId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
+            List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
                 PlanRequest request = new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, present);
 
@@ -72,8 +72,8 @@ class PlacementPlannerLawsTest {
     void theOrderInWhichStoresAreListedDoesNotMatter() {
         for (long seed = 30_000; seed < 30_300; seed++) {
             RandomCluster cluster = new RandomCluster(seed, 5, 8, 20);
-            List<List<StoreId>> present = cluster.anyTable();
-            List<WeightedStore> shuffled = new ArrayList<>(cluster.stores());
+            List<List<DiskId>> present = cluster.anyTable();
+            List<WeightedDisk> shuffled = new ArrayList<>(cluster.stores());
             Collections.shuffle(shuffled, new Random(seed));
 
             Plan plan = PlacementPlanner.plan(

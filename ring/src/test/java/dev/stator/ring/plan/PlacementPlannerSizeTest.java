@@ -2,7 +2,7 @@ package dev.stator.ring.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -29,11 +29,11 @@ class PlacementPlannerSizeTest {
     @Tag("ci")
     void planAfterManyChangesAtOnceKeepsAllRules() {
         Random random = new Random(4711);
-        List<WeightedStore> before = nodes(2);
-        List<WeightedStore> after = new ArrayList<>();
-        for (WeightedStore store : before) {
+        List<WeightedDisk> before = nodes(2);
+        List<WeightedDisk> after = new ArrayList<>();
+        for (WeightedDisk store : before) {
             if (random.nextInt(3) > 0) {
-                after.add(new WeightedStore(store.store(), "y" + random.nextInt(4), 1 + random.nextInt(10_000)));
+                after.add(new WeightedDisk(store.store(), "y" + random.nextInt(4), 1 + random.nextInt(10_000)));
             }
         }
         Plan first = checked(PlanRequest.initial(before, 3, PARTITIONS));
@@ -44,9 +44,9 @@ class PlacementPlannerSizeTest {
     @Test
     @Tag("ci")
     void millionPartitionsAreReplannedForAHeavySixthNode() {
-        List<WeightedStore> nodes = new ArrayList<>(nodes(5).subList(0, 5));
+        List<WeightedDisk> nodes = new ArrayList<>(nodes(5).subList(0, 5));
         Plan first = checked(PlanRequest.initial(nodes, 3, PlanRequest.MAX_PARTITIONS));
-        nodes.add(new WeightedStore(new StoreId(1, 0), "z9", 10_000));
+        nodes.add(new WeightedDisk(new DiskId(1, 0), "z9", 10_000));
 
         Plan second = checked(new PlanRequest(nodes, 3, PlanRequest.MAX_PARTITIONS, first.table()));
 
@@ -55,9 +55,9 @@ class PlacementPlannerSizeTest {
     }
 
     private static void growAndShrink(int zones) {
-        List<WeightedStore> nodes = nodes(zones);
+        List<WeightedDisk> nodes = nodes(zones);
         Plan plan = checked(PlanRequest.initial(nodes, 3, PARTITIONS));
-        nodes.add(new WeightedStore(new StoreId(1, 0), "z0", 400));
+        nodes.add(new WeightedDisk(new DiskId(1, 0), "z0", 400));
 
         Plan joined = checked(new PlanRequest(nodes, 3, PARTITIONS, plan.table()));
         nodes.remove(1234);
@@ -69,12 +69,12 @@ class PlacementPlannerSizeTest {
         assertThat(left.moves()).isLessThanOrEqualTo(joined.shares().get(1234).load() + zones);
     }
 
-    private static List<WeightedStore> nodes(int zones) {
+    private static List<WeightedDisk> nodes(int zones) {
         Random random = new Random(zones);
-        List<WeightedStore> nodes = new ArrayList<>();
+        List<WeightedDisk> nodes = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             String host = "z" + i % zones + "/h" + i / zones / 2; // of two nodes
-            nodes.add(new WeightedStore(new StoreId(0, i), host, 100 << random.nextInt(3)));
+            nodes.add(new WeightedDisk(new DiskId(0, i), host, 100 << random.nextInt(3)));
         }
         return nodes;
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import dev.stator.ring.StoreId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that order.
  */
 class PlacementPlannerTest {
-    private static final StoreId A = id(0);
-    private static final StoreId B = id(1);
-    private static final StoreId C = id(2);
-    private static final StoreId D = id(3);
+    private static final DiskId A = id(0);
+    private static final DiskId B = id(1);
+    private static final DiskId C = id(2);
+    private static final DiskId D = id(3);
 
     @Test
     void threeNodesOwnEverythingAndShareTheFirstPlaces() {
@@ -77,7 +77,7 @@ class PlacementPlannerTest {
 
     @Test
     void ownersThatStayKeepTheirOrder() {
-        List<List<StoreId>> present = List.of(List.of(C, A, B), List.of(B, D, A), List.of(A, B, C), List.of(D, C, B));
+        List<List<DiskId>> present = List.of(List.of(C, A, B), List.of(B, D, A), List.of(A, B, C), List.of(D, C, B));
 
         Plan plan = PlacementPlanner.plan(request(3, "z:1 z:1 z:1 z:1", present));
 
@@ -108,7 +108,7 @@ class PlacementPlannerTest {
     void ownersAreOnDifferentHostsInOneZoneAndInMany(String nodes) {
         Plan plan = initial(3, 64, nodes.split(" "));
 
-        List<WeightedStore> stores = nodes(nodes.split(" "));
+        List<WeightedDisk> stores = nodes(nodes.split(" "));
         assertThat(plan.table()).allSatisfy(owners -> assertThat(owners)
                 .extracting(owner -> stores.get((int) owner.low()).zone())
                 .doesNotHaveDuplicates());
@@ -178,7 +178,7 @@ class PlacementPlannerTest {
         Plan plan = initial(3, 1024, "a:1 b:1 c:1 ".repeat(10).split(" "));
 
         for (Plan.Share share : plan.shares()) {
-            Set<StoreId> partners = new HashSet<>();
+            Set<DiskId> partners = new HashSet<>();
             plan.table().stream()
                     .filter(owners -> owners.contains(share.store()))
                     .forEach(partners::addAll);
@@ -190,7 +190,7 @@ class PlacementPlannerTest {
     void firstRingHasEveryMemberAndThePlannedOwners() {
         List<Member> members = List.of(member(A, "a"), member(B, "b"), member(C, "c"));
         Plan plan = PlacementPlanner.plan(
-                PlanRequest.initial(members.stream().map(WeightedStore::of).toList(), 2, 16));
+                PlanRequest.initial(members.stream().map(WeightedDisk::of).toList(), 2, 16));
 
         RingState ring = PlacementPlanner.firstRing("cluster", members, 2, 16);
 
@@ -218,14 +218,14 @@ class PlacementPlannerTest {
 
         PlanRequest request = PlanRequest.from(ring);
 
-        assertThat(request.stores()).extracting(WeightedStore::store).containsExactly(B, C);
+        assertThat(request.stores()).extracting(WeightedDisk::store).containsExactly(B, C);
         assertThat(request.present()).containsExactly(List.of(C, B), List.of(D, B));
         assertThat(PlacementPlanner.plan(request).moves()).isEqualTo(1);
     }
 
     @Test
     void impossibleRequestsAreRefused() {
-        List<WeightedStore> two = nodes("a:1", "b:1");
+        List<WeightedDisk> two = nodes("a:1", "b:1");
 
         assertThatThrownBy(() -> PlanRequest.initial(two, 3, 16))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -239,11 +239,11 @@ class PlacementPlannerTest {
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new PlanRequest(two, 1, 1, List.of(List.of(A, B))))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new WeightedStore(A, "z", 10_001)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new WeightedStore(A, "", 1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new WeightedDisk(A, "z", 10_001)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new WeightedDisk(A, "", 1)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static int weight(StoreId store) {
+    private static int weight(DiskId store) {
         return new int[] {100, 400, 200, 300, 250, 250}[(int) store.low()];
     }
 
@@ -253,12 +253,12 @@ class PlacementPlannerTest {
 
     /** Plans a first placement, then one without the first node, then one from a table of the first nodes alone. */
     private static Plan checked(int factor, int partitions, String... nodes) {
-        List<WeightedStore> all = nodes(nodes);
+        List<WeightedDisk> all = nodes(nodes);
         Plan plan = checked(PlanRequest.initial(all, factor, partitions));
         if (all.size() > factor) {
             checked(new PlanRequest(all.subList(1, all.size()), factor, partitions, plan.table()));
         }
-        List<StoreId> firsts = new ArrayList<>();
+        List<DiskId> firsts = new ArrayList<>();
         all.subList(0, factor).forEach(store -> firsts.add(store.store()));
         checked(new PlanRequest(all, factor, partitions, Collections.nCopies(partitions, firsts)));
         return plan;
@@ -273,25 +273,25 @@ class PlacementPlannerTest {
         return plan;
     }
 
-    private static PlanRequest request(int factor, String nodes, List<List<StoreId>> present) {
+    private static PlanRequest request(int factor, String nodes, List<List<DiskId>> present) {
         return new PlanRequest(nodes(nodes.split(" ")), factor, present.size(), present);
     }
 
-    private static List<WeightedStore> nodes(String... nodes) {
-        List<WeightedStore> capacities = new ArrayList<>();
+    private static List<WeightedDisk> nodes(String... nodes) {
+        List<WeightedDisk> capacities = new ArrayList<>();
         for (String node : nodes) {
             int colon = node.indexOf(':');
-            capacities.add(new WeightedStore(
+            capacities.add(new WeightedDisk(
                     id(capacities.size()), node.substring(0, colon), Integer.parseInt(node.substring(colon + 1))));
         }
         return capacities;
     }
 
-    private static StoreId id(int number) {
-        return new StoreId(0, number);
+    private static DiskId id(int number) {
+        return new DiskId(0, number);
     }
 
-    private static Member member(StoreId id, String zone) {
+    private static Member member(DiskId id, String zone) {
         return new Member(id, "n-" + id, zone, 100, Member.State.ACTIVE, new Endpoint("127.0.0.1", 8443, 7000));
     }
 }

@@ -2,7 +2,7 @@ package dev.stator.ring.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,23 +16,23 @@ final class PlanChecks {
 
     static void check(PlanRequest request, Plan plan, String story) {
         Rules rules = new Rules(request);
-        Map<StoreId, String> zones = new HashMap<>();
+        Map<DiskId, String> zones = new HashMap<>();
         request.stores().forEach(store -> zones.put(store.store(), rules.zone(store.store())));
-        Map<StoreId, Integer> loads = new HashMap<>();
-        Map<StoreId, Integer> firsts = new HashMap<>();
+        Map<DiskId, Integer> loads = new HashMap<>();
+        Map<DiskId, Integer> firsts = new HashMap<>();
         int moves = 0;
         List<String> zonesNeeded =
                 rules.zones().stream().filter(zone -> rules.least(zone) > 0).toList();
         assertThat(plan.table()).as(story).hasSize(request.partitions());
         for (int p = 0; p < request.partitions(); p++) {
-            List<StoreId> owners = plan.table().get(p);
+            List<DiskId> owners = plan.table().get(p);
             if (owners.size() != request.factor()
                     || owners.stream().map(rules::host).distinct().count() != owners.size()
                     || !zones.keySet().containsAll(owners)) {
                 throw new AssertionError(story + ": partition " + p + " has owners " + owners);
             }
             Map<String, Integer> inZone = new HashMap<>();
-            for (StoreId owner : owners) {
+            for (DiskId owner : owners) {
                 inZone.merge(zones.getOrDefault(owner, "?"), 1, Integer::sum);
                 loads.merge(owner, 1, Integer::sum);
                 boolean stays =
@@ -49,7 +49,7 @@ final class PlanChecks {
             }
             firsts.merge(owners.get(0), 1, Integer::sum);
         }
-        Map<StoreId, Double> firstTargets = firstTargets(request, loads);
+        Map<DiskId, Double> firstTargets = firstTargets(request, loads);
         for (Plan.Share share : plan.shares()) {
             double quota = rules.quota(share.store());
             int load = loads.getOrDefault(share.store(), 0);
@@ -75,10 +75,10 @@ final class PlanChecks {
 
     /** Returns a simple lower bound of the moves: the replicas that nodes lack to their quotas, rounded down. */
     private static int increases(PlanRequest request, Rules rules) {
-        Map<StoreId, Integer> present = new HashMap<>();
+        Map<DiskId, Integer> present = new HashMap<>();
         request.present().forEach(owners -> owners.forEach(owner -> present.merge(owner, 1, Integer::sum)));
         int increases = 0;
-        for (WeightedStore store : request.stores()) {
+        for (WeightedDisk store : request.stores()) {
             int low = (int) Math.floor(rules.quota(store.store()) + ROUNDING);
             increases += Math.max(0, low - present.getOrDefault(store.store(), 0));
         }
@@ -86,15 +86,15 @@ final class PlanChecks {
     }
 
     /** Returns the share of Q by weight, limited by the replicas of a node. */
-    private static Map<StoreId, Double> firstTargets(PlanRequest request, Map<StoreId, Integer> loads) {
-        List<WeightedStore> byRoom = request.stores().stream()
+    private static Map<DiskId, Double> firstTargets(PlanRequest request, Map<DiskId, Integer> loads) {
+        List<WeightedDisk> byRoom = request.stores().stream()
                 .sorted(Comparator.comparingDouble(
                         store -> (double) loads.getOrDefault(store.store(), 0) / store.weight()))
                 .toList();
         double left = request.partitions();
-        double weights = byRoom.stream().mapToInt(WeightedStore::weight).sum();
-        Map<StoreId, Double> targets = new HashMap<>();
-        for (WeightedStore store : byRoom) {
+        double weights = byRoom.stream().mapToInt(WeightedDisk::weight).sum();
+        Map<DiskId, Double> targets = new HashMap<>();
+        for (WeightedDisk store : byRoom) {
             double target = Math.min(loads.getOrDefault(store.store(), 0), left * store.weight() / weights);
             targets.put(store.store(), target);
             left -= target;

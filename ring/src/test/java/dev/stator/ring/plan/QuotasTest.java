@@ -2,7 +2,7 @@ package dev.stator.ring.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -95,16 +95,16 @@ class QuotasTest {
     }
 
     private static Cluster cluster(int factor, String... nodes) {
-        List<WeightedStore> capacities = new ArrayList<>();
+        List<WeightedDisk> capacities = new ArrayList<>();
         for (String node : nodes) {
             int colon = node.indexOf(':');
-            capacities.add(new WeightedStore(
+            capacities.add(new WeightedDisk(
                     id(capacities.size()), node.substring(0, colon), Integer.parseInt(node.substring(colon + 1))));
         }
         return new Cluster(capacities, factor);
     }
 
-    private static StoreId id(int number) {
-        return new StoreId(0, number);
+    private static DiskId id(int number) {
+        return new DiskId(0, number);
     }
 }

@@ -1,6 +1,6 @@
 package dev.stator.ring.plan;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +13,7 @@ final class RandomCluster {
     private final int zonesMax;
     private final int hostsMax; // per zone; 0 where nodes have no host
     private final int weightMax;
-    private final List<WeightedStore> stores = new ArrayList<>();
+    private final List<WeightedDisk> stores = new ArrayList<>();
     private int named;
 
     final int factor;
@@ -32,8 +32,8 @@ final class RandomCluster {
         }
     }
 
-    private WeightedStore join() {
-        return new WeightedStore(new StoreId(random.nextInt(3), named++), zone(), weight());
+    private WeightedDisk join() {
+        return new WeightedDisk(new DiskId(random.nextInt(3), named++), zone(), weight());
     }
 
     private String zone() {
@@ -45,7 +45,7 @@ final class RandomCluster {
         return 1 + random.nextInt(weightMax);
     }
 
-    List<WeightedStore> stores() {
+    List<WeightedDisk> stores() {
         return List.copyOf(stores);
     }
 
@@ -53,7 +53,7 @@ final class RandomCluster {
     void change(int changesMax) {
         for (int left = 1 + random.nextInt(changesMax); left > 0; left--) {
             int i = random.nextInt(stores.size());
-            WeightedStore store = stores.get(i);
+            WeightedDisk store = stores.get(i);
             switch (random.nextInt(4)) {
                 case 0 -> stores.add(join());
                 case 1 -> {
@@ -61,22 +61,22 @@ final class RandomCluster {
                         stores.remove(i);
                     }
                 }
-                case 2 -> stores.set(i, new WeightedStore(store.store(), store.zone(), weight()));
-                default -> stores.set(i, new WeightedStore(store.store(), zone(), store.weight()));
+                case 2 -> stores.set(i, new WeightedDisk(store.store(), store.zone(), weight()));
+                default -> stores.set(i, new WeightedDisk(store.store(), zone(), store.weight()));
             }
         }
     }
 
     /** Makes a table that breaks all rules and contains unknown stores. */
-    List<List<StoreId>> anyTable() {
-        List<StoreId> owners = new ArrayList<>();
+    List<List<DiskId>> anyTable() {
+        List<DiskId> owners = new ArrayList<>();
         stores.forEach(store -> owners.add(store.store()));
         for (int i = 0; i < factor; i++) {
-            owners.add(new StoreId(9, i));
+            owners.add(new DiskId(9, i));
         }
-        List<List<StoreId>> table = new ArrayList<>();
+        List<List<DiskId>> table = new ArrayList<>();
         for (int p = 0; p < partitions; p++) {
-            Set<StoreId> row = new LinkedHashSet<>();
+            Set<DiskId> row = new LinkedHashSet<>();
             while (row.size() < factor) {
                 row.add(owners.get(random.nextInt(random.nextInt(owners.size()) + 1))); // some far more than others
                 if (random.nextInt(8) == 0) {

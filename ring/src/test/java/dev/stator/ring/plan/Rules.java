@@ -1,6 +1,6 @@
 package dev.stator.ring.plan;
 
-import dev.stator.ring.StoreId;
+import dev.stator.ring.DiskId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,18 +14,18 @@ import java.util.function.DoubleUnaryOperator;
 /** Computes the quotas and limits of a plan independently of the planner, with doubles and bisection. */
 final class Rules {
     private final int partitions;
-    private final SortedMap<String, List<WeightedStore>> zones = new TreeMap<>();
-    private final Map<StoreId, String> zoneOf = new HashMap<>();
-    private final Map<StoreId, String> hosts = new HashMap<>();
+    private final SortedMap<String, List<WeightedDisk>> zones = new TreeMap<>();
+    private final Map<DiskId, String> zoneOf = new HashMap<>();
+    private final Map<DiskId, String> hosts = new HashMap<>();
     private final Map<String, Integer> least = new HashMap<>();
     private final Map<String, Integer> most = new HashMap<>();
-    private final Map<StoreId, Double> quota = new HashMap<>();
+    private final Map<DiskId, Double> quota = new HashMap<>();
 
     Rules(PlanRequest request) {
         partitions = request.partitions();
         boolean hasEnoughHosts =
-                request.stores().stream().map(WeightedStore::zone).distinct().count() >= request.factor();
-        for (WeightedStore store : request.stores()) {
+                request.stores().stream().map(WeightedDisk::zone).distinct().count() >= request.factor();
+        for (WeightedDisk store : request.stores()) {
             String zone = hasEnoughHosts ? store.zone().replaceFirst("/.*", "") : store.zone();
             zones.computeIfAbsent(zone, any -> new ArrayList<>()).add(store);
             zoneOf.put(store.store(), zone);
@@ -36,7 +36,7 @@ final class Rules {
         while (sumAt(height) < request.factor()) {
             height++;
         }
-        for (Map.Entry<String, List<WeightedStore>> zone : zones.entrySet()) {
+        for (Map.Entry<String, List<WeightedDisk>> zone : zones.entrySet()) {
             least.put(zone.getKey(), Math.min(weights(zone.getValue()).size(), height - 1));
             most.put(zone.getKey(), Math.min(weights(zone.getValue()).size(), height));
         }
@@ -73,7 +73,7 @@ final class Rules {
         return high;
     }
 
-    private double held(List<WeightedStore> stores, double level) {
+    private double held(List<WeightedDisk> stores, double level) {
         double held = 0;
         for (int weight : weights(stores).values()) {
             held += Math.min(partitions, level * weight);
@@ -82,7 +82,7 @@ final class Rules {
     }
 
     /** Returns the weight of each host. */
-    private Map<String, Integer> weights(List<WeightedStore> stores) {
+    private Map<String, Integer> weights(List<WeightedDisk> stores) {
         Map<String, Integer> weights = new HashMap<>();
         stores.forEach(store -> weights.merge(host(store.store()), store.weight(), Integer::sum));
         return weights;
@@ -93,11 +93,11 @@ final class Rules {
     }
 
     /** Returns the host of a store. A partition has one owner on it at most. */
-    String host(StoreId store) {
+    String host(DiskId store) {
         return hosts.getOrDefault(store, "?");
     }
 
-    String zone(StoreId store) {
+    String zone(DiskId store) {
         return zoneOf.getOrDefault(store, "?");
     }
 
@@ -115,7 +115,7 @@ final class Rules {
         return most.getOrDefault(zone, 0);
     }
 
-    double quota(StoreId store) {
+    double quota(DiskId store) {
         return quota.getOrDefault(store, 0.0);
     }
 }

@@ -10,7 +10,7 @@ final class GossipMutants {
             breaking("§4: a suspected node refutes the suspicion", "refutation missing")
                     .foundBy(2)
                     .in(
-                            "membership/Lives",
+                            "membership/GenerationKeeper",
                             "                self.announce(own.refuted(heard));\n            }\n            case",
                             "            }\n            case"),
             breaking("§4: the later life overrides", "order of lives ignored")

@@ -15,7 +15,7 @@ final class HandoffMutants {
                             "(!isNone(record) && delivered != null) {"),
             breaking("§5: to all of the write set", "hint replayed to the named node only")
                     .foundBy(84)
-                    .in("handoff/Delivery", "return missing.isEmpty();", "return true;"),
+                    .in("handoff/HintDelivery", "return missing.isEmpty();", "return true;"),
             breaking("§5: deleted when all owners hold it", "hint forgotten though it was refused")
                     .foundBy(9)
                     .in("handoff/Handoff", "reply.orElse(null) instanceof Reply.Kept)", "reply != null)"),

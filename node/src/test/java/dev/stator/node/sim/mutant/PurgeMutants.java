@@ -40,14 +40,14 @@ final class PurgeMutants {
             breaking("rule 15: nothing older than 10 s arrives", "purge without message age")
                     .foundBy(1824)
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
-                    .in("wire/Freshness", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
+                    .in("wire/RequestAge", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
             breaking("rule 14: each deletion is synced", "drained before the deletion's fsync")
                     .foundBy(531)
                     .in("handoff/HintBook", DURABLY_GONE, "drain.gone(born);"),
             breaking("rule 14: once every hint is gone", "drained though hints are left")
                     .foundBy(301)
                     .in(
-                            "handoff/Drain",
+                            "handoff/HintDrain",
                             "return oldest == null ? ripe : Math.min(ripe, oldest.getKey());",
                             "return ripe;"),
             breaking("rule 14: once every hint is gone", "hint that could not be read is never counted off")
@@ -90,7 +90,7 @@ final class PurgeMutants {
             breaking("§5: proof of W owners", "hint BEST_EFFORT with one owner less")
                     .foundBy(98)
                     .in(
-                            "handoff/Delivery",
+                            "handoff/HintDelivery",
                             "return count(placement.owners()) >= Math.min(writeQuorum, old)\n"
                                     + "                && count(placement.newOwners()) >= Math.min(writeQuorum, next);",
                             "return count(placement.owners()) >= writeQuorum - 1;"));

@@ -65,8 +65,8 @@ final class ReplicaMutants {
                             "new Replica(\n                config.self(), config.maxSiblings(),")
                     .in(
                             "replica/Replica",
-                            "public Replica(\n            StoreId self,",
-                            "private final int siblingsMax;\n    public Replica(StoreId self, int siblingsMax,")
+                            "public Replica(\n            DiskId self,",
+                            "private final int siblingsMax;\n    public Replica(DiskId self, int siblingsMax,")
                     .in(
                             "replica/Replica",
                             "        this.self = self;",

@@ -38,8 +38,8 @@ final class SpreadMutants {
                             "if (!isWrittenHere(store)) {\n                send(store, toSend);")
                     .in(
                             "coordinator/PutDecision",
-                            "private final Set<StoreId> kept = new LinkedHashSet<>();",
-                            "private final Set<StoreId> kept = new LinkedHashSet<>(); private int times;")
+                            "private final Set<DiskId> kept = new LinkedHashSet<>();",
+                            "private final Set<DiskId> kept = new LinkedHashSet<>(); private int times;")
                     .in("coordinator/PutDecision", "        kept.add(store);", "        kept.add(store); times++;")
                     .in(
                             "coordinator/PutDecision",

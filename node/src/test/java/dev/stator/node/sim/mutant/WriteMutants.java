@@ -10,11 +10,14 @@ final class WriteMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§1: a put without a context asks first", "plain put without asking")
                     .foundBy(4)
-                    .in("coordinator/AskDecision", "asksAsPlain ? settings.askQuorum() : 1;", "asksAsPlain ? 1 : 1;"),
+                    .in(
+                            "coordinator/ReadBeforeWriteDecision",
+                            "asksAsPlain ? settings.askQuorum() : 1;",
+                            "asksAsPlain ? 1 : 1;"),
             breaking("§1: it asks N-W+1 owners", "asking R instead of N-W+1")
                     .foundBy(61)
                     .in(
-                            "coordinator/AskDecision",
+                            "coordinator/ReadBeforeWriteDecision",
                             "asksAsPlain ? settings.askQuorum() : 1;",
                             "asksAsPlain ? settings.readQuorum() : 1;"),
             breaking("§1: a plain put has seen what the answers know", "plain put sees its own record only")
@@ -116,7 +119,7 @@ final class WriteMutants {
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
                     .foundBy(4)
                     .in(
-                            "coordinator/AskDecision",
+                            "coordinator/ReadBeforeWriteDecision",
                             "write.isDeleteUnseen() || attempt.askFirst();",
                             "write.isDeleteUnseen();"),
             breaking("G7: a repeated message is carried out once", "doubled forward is done twice")

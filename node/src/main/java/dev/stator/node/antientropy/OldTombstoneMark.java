@@ -1,0 +1,36 @@
+package dev.stator.node.antientropy;
+
+import dev.stator.node.port.Storage;
+import dev.stator.node.record.RecordReader;
+import dev.stator.node.version.Mark;
+import dev.stator.node.version.StoredRecord;
+import dev.stator.ring.Key;
+
+/**
+ * Takes old tombstones out of the hash tree (PROTOCOL rule 14). An owner does so wherever it meets them, since equal
+ * owners differ until all have, and their passes are not in step. The mark proves nothing for a purge. Owners in linked
+ * stores mark together instead (rule 28).
+ */
+final class OldTombstoneMark {
+    private OldTombstoneMark() {}
+
+    static boolean isMissing(AntiEntropyContext context, StoredRecord record) {
+        return context.linked().linkSet() == 0
+                && !(record.mark() instanceof Mark.OldTombstones)
+                && record.state().isOld(context.horizon().limits());
+    }
+
+    /** Marks the key's newest record if it lacks the mark. The write waits for the next write or sync of the shard. */
+    static void add(AntiEntropyContext context, Key key, Runnable ended) {
+        RecordReader taker = RecordReader.of(
+                record -> {
+                    if (isMissing(context, record)) {
+                        StoredRecord marked = record.withMark(Mark.OldTombstones.NOT_AGREED);
+                        context.records().write(key, marked, false, Storage.Progress.UNWATCHED);
+                    }
+                    ended.run();
+                },
+                ended);
+        context.records().takeWhole(key, taker);
+    }
+}

@@ -1,0 +1,136 @@
+package dev.stator.node.coordinator;
+
+import dev.stator.node.handoff.HintAnswers;
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Reply;
+import dev.stator.node.message.Request;
+import dev.stator.node.message.RequestId;
+import dev.stator.node.port.Calls;
+import dev.stator.node.port.Clock;
+import dev.stator.node.port.Telemetry;
+import dev.stator.ring.DiskId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Asks other nodes what they know of a key, before a write is decided (PROTOCOL §1, rules 18 and 36):
+ *
+ * <ol>
+ *   <li>If owners have been full, the fallbacks are asked for their hints first.
+ *   <li>The nearest owners are asked, one more after each refusal, and all after the hedge time or if a fallback was
+ *       silent.
+ *   <li>If owners are slow, a write without a condition goes on with the answers that it has.
+ * </ol>
+ *
+ * One loop.
+ */
+final class ReadBeforeWrite {
+    /** The operation that asks. It stops the asking when it goes on. */
+    interface Driver {
+        /** Sets the operation's only timer. */
+        void after(long millis, Runnable then);
+
+        /** No further answer is awaited. */
+        void asked();
+
+        /** An owner has a newer ring. */
+        void stale();
+    }
+
+    private final OperationContext context;
+    private final Route route;
+    private final ClientWrite write;
+    private final Attempt attempt;
+    private final ReadBeforeWriteDecision asked;
+    private final Driver driver;
+    private final Map<RequestId, DiskId> asking = new LinkedHashMap<>(4);
+    private List<DiskId> notAsked = List.of();
+    private Clock.Ticks begun; // when the first owner was asked
+    private boolean isStopped;
+
+    ReadBeforeWrite(
+            OperationContext context,
+            Route route,
+            ClientWrite write,
+            Attempt attempt,
+            ReadBeforeWriteDecision asked,
+            Driver driver) {
+        this.context = context;
+        this.route = route;
+        this.write = write;
+        this.attempt = attempt;
+        this.asked = asked;
+        this.driver = driver;
+        this.begun = context.clock.monotonic();
+    }
+
+    void start() {
+        context.searchHints(route, write.key(), false, untilStartBy() / 2, this::askOwners);
+    }
+
+    private void askOwners(HintAnswers hints) {
+        if (isStopped) {
+            return;
+        }
+        asked.addHints(hints, route.readers().contains(context.self()) ? List.of(context.self()) : List.of());
+        notAsked = context.otherReaders(route);
+        if (isDone()) {
+            driver.asked();
+            return;
+        }
+        begun = context.clock.monotonic();
+        ask(hints.isComplete() ? asked.wanted() : notAsked.size());
+        driver.after(Math.min(context.hedgeMillis(), untilStartBy() / 2), () -> {
+            context.telemetry.count(Telemetry.Counter.HEDGE);
+            ask(notAsked.size());
+            long half = untilStartBy() / 2; // after that time the key is not taken
+            boolean isPlain = write.condition().isNone(); // a condition needs its answers
+            long patience = context.patienceMillis(context.route(write.key()).view(), asking.values());
+            driver.after(isPlain ? Math.min(half, patience) : half, driver::asked);
+        });
+    }
+
+    private long untilStartBy() {
+        return Math.max(0, context.clock.monotonic().millisUntil(attempt.startBy()));
+    }
+
+    private void ask(int count) {
+        int now = Math.min(count, notAsked.size());
+        List<DiskId> targets = notAsked.subList(0, now);
+        notAsked = notAsked.subList(now, notAsked.size());
+        int timeout = context.remainingMillis(attempt.deadline());
+        for (DiskId target : targets) {
+            RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> answered(target, reply));
+            asking.put(id, target);
+            context.network.send(target, new Request.Ask(id, route.fence(), write.key(), timeout));
+        }
+    }
+
+    private void answered(DiskId from, Reply reply) {
+        asking.remove(reply.id());
+        if (reply instanceof Reply.State state) {
+            context.latency.add(context.clock.monotonic().nanosSince(begun));
+            asked.add(from, state.state());
+        } else if (reply.isStale()) {
+            driver.stale();
+            return;
+        } else {
+            ask(1);
+        }
+        if (isDone()) {
+            driver.asked();
+        }
+    }
+
+    private boolean isDone() {
+        return asked.isEnough() && asked.isConclusive() || asking.isEmpty() && notAsked.isEmpty();
+    }
+
+    /** Later answers are ignored. */
+    void stop() {
+        isStopped = true;
+        asking.keySet().forEach(context.calls::forget);
+        asking.clear();
+    }
+}

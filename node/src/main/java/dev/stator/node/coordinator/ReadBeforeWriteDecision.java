@@ -1,0 +1,146 @@
+package dev.stator.node.coordinator;
+
+import dev.stator.node.handoff.HintAnswers;
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Reply;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.KnownWrite;
+import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.DiskId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what other owners know, before a put without a context or with a condition (PROTOCOL §1, rule 18), and
+ * the hints for full owners (rule 36). The coordinator's own record is not among the answers, since it is read when the
+ * key is taken. Pure; one loop.
+ */
+final class ReadBeforeWriteDecision {
+    private final int wanted;
+    private final Map<DiskId, KeyState> answers = new LinkedHashMap<>();
+    private final Map<DiskId, KeyState> hints = new LinkedHashMap<>(0);
+    private HintAnswers searched = HintAnswers.NOT_NEEDED;
+    private List<DiskId> ownersHere = List.of();
+    private @Nullable KeyState ownBefore;
+
+    /**
+     * @param wanted how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition, or 0
+     */
+    ReadBeforeWriteDecision(int wanted) {
+        this.wanted = wanted;
+    }
+
+    /** How many other owners a write asks, if this node coordinates it as an owner or as a fallback. */
+    static int othersToAsk(CoordinatorSettings settings, ClientWrite write, Attempt attempt, boolean isOwner) {
+        if (settings.keepsLastOnly() && write.condition().isNone() && !attempt.askFirst()) {
+            return 0;
+        }
+        boolean asksAsPlain = asksAsPlain(write, attempt);
+        int owners = asksAsPlain ? settings.askQuorum() : 1;
+        if (!write.condition().isNone()) {
+            owners = Math.max(settings.readQuorum(), Math.max(owners, settings.askQuorum()));
+        }
+        return isOwner ? owners - 1 : owners;
+    }
+
+    private static boolean asksAsPlain(ClientWrite write, Attempt attempt) {
+        return write.context().isEmpty() || write.isDeleteUnseen() || attempt.askFirst();
+    }
+
+    /** Does the write depend on what other nodes know? */
+    static boolean readsFirst(CoordinatorSettings settings, ClientWrite write, Attempt attempt) {
+        return !write.condition().isNone()
+                || (settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt));
+    }
+
+    /**
+     * A second attempt replaces only what this node knew before it asked: later, the first attempt may have been
+     * acknowledged, and other writes may have followed it.
+     */
+    void begin(KeyState own) {
+        ownBefore = own;
+    }
+
+    /** What a second attempt without a context has seen here. Empty if the present record counts. */
+    Optional<KeyState> ownBefore() {
+        return Optional.ofNullable(ownBefore);
+    }
+
+    void add(DiskId owner, KeyState state) {
+        answers.put(owner, state);
+    }
+
+    /** @param self this node, if it is an owner */
+    void addHints(HintAnswers found, List<DiskId> self) {
+        searched = found;
+        ownersHere = self;
+        found.replies().forEach((fallback, reply) -> {
+            if (reply instanceof Reply.State hint && !hint.state().isAbsent()) {
+                hints.put(fallback, hint.state());
+            }
+        });
+    }
+
+    /** The fallbacks that keep a hint of the key. */
+    Set<DiskId> hintHolders() {
+        return hints.keySet();
+    }
+
+    /** Can no write be hidden by a full disk? */
+    boolean isConclusive() {
+        return searched.isComplete()
+                || searched.isConclusiveWith(Stream.concat(ownersHere.stream(), answers.keySet().stream())
+                        .toList());
+    }
+
+    boolean isEnough() {
+        return answers.size() >= wanted;
+    }
+
+    int wanted() {
+        return wanted;
+    }
+
+    int answered() {
+        return answers.size();
+    }
+
+    /** All answers and the own record, merged, without bytes. */
+    KeyState mergedWith(KeyState own) {
+        KeyState merged = own;
+        for (KeyState answer : states()) {
+            merged = merged.merge(answer);
+        }
+        return merged;
+    }
+
+    Iterable<KeyState> states() {
+        return hints.isEmpty()
+                ? answers.values()
+                : Stream.concat(answers.values().stream(), hints.values().stream())
+                        .toList();
+    }
+
+    Optional<DiskId> ownerThatKnows(WriteIdentity write) {
+        return thatKnows(write, answers);
+    }
+
+    Optional<DiskId> fallbackThatKnows(WriteIdentity write) {
+        return thatKnows(write, hints);
+    }
+
+    private static Optional<DiskId> thatKnows(WriteIdentity write, Map<DiskId, KeyState> states) {
+        for (Map.Entry<DiskId, KeyState> answer : states.entrySet()) {
+            List<KnownWrite> found = answer.getValue().dotsOf(write);
+            if (!found.isEmpty()) {
+                return Optional.of(answer.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,234 @@
+package dev.stator.node.membership;
+
+import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.Gossip;
+import dev.stator.node.message.MemberRecord;
+import dev.stator.node.message.Profile;
+import dev.stator.node.message.RingVersion;
+import dev.stator.node.port.BootCounter;
+import dev.stator.node.port.Clock;
+import dev.stator.ring.DiskId;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which life this node is in, and reacts to what peers say of it (PROTOCOL §4, rule 20). {@link
+ * OwnRecordDecision} and {@link RollbackCheck} make the decisions:
+ *
+ * <ol>
+ *   <li>A starting node asks peers what they remember of it, and continues when they have compared.
+ *   <li>If a starting node hears of a later life than its disk says, it takes the next one. A running node that hears
+ *       of a later life ends.
+ *   <li>A node in doubt says so in a new life, but only if no other process lives as this node.
+ * </ol>
+ *
+ * One loop, unless a method says otherwise.
+ */
+public final class GenerationKeeper {
+    interface Self {
+        MemberRecord own();
+
+        /** Sets the own record. Other members hear of it if a life is claimed. */
+        void announce(MemberRecord next);
+
+        /** Other members have suspected this node. */
+        void doubted();
+
+        void probeSome();
+
+        void superseded(Generation later);
+    }
+
+    private static final int ASK_MILLIS = 100;
+    private static final int ASK_AT_ONCE = 8;
+
+    private final GossipContext context;
+    private final Self self;
+    private final MemberTable table;
+    private final GossipSender gossipSender;
+    private final BootCounter bootCounter;
+    private final Predicate<DiskId> isDisconnected;
+    private volatile RollbackCheck past; // set once before the start; other threads ask whether it has compared
+    private int turn;
+    private boolean isTakingNext;
+    private Clock.@Nullable Ticks startingUntil; // null: no member was heard yet
+
+    /** @param isDisconnected whether a connection to that node was tried and does not work */
+    GenerationKeeper(
+            GossipContext context,
+            Self self,
+            MemberTable table,
+            GossipSender gossipSender,
+            BootCounter bootCounter,
+            Predicate<DiskId> isDisconnected) {
+        this.context = context;
+        this.self = self;
+        this.table = table;
+        this.gossipSender = gossipSender;
+        this.bootCounter = bootCounter;
+        this.isDisconnected = isDisconnected;
+        this.past = RollbackCheck.none(context.clock());
+    }
+
+    /** Sets what this node knows of its past. Called before {@link #ask}. */
+    void begin(RollbackCheck own) {
+        past = own;
+    }
+
+    RollbackCheck past() {
+        return past;
+    }
+
+    /** Asks some contacts in turn, until all that answer have compared. A node in doubt keeps asking. */
+    void ask() {
+        if (past.phase() == RollbackCheck.Phase.LIVING) {
+            return;
+        }
+        int size = table.roster().size();
+        for (int more = Math.min(size, ASK_AT_ONCE); more > 0; more--) {
+            turn = table.contacts().from(turn);
+            DiskId next = table.roster().store(turn++);
+            boolean isDone = past.phase() == RollbackCheck.Phase.ASKING && past.hasCompared(next);
+            if (!isDone && !next.equals(self.own().store())) {
+                gossipSender.ping(next);
+            }
+        }
+        review();
+        context.timers()
+                .after(
+                        past.phase() == RollbackCheck.Phase.ASKING
+                                ? ASK_MILLIS
+                                : context.settings().periodMillis(),
+                        this::ask);
+    }
+
+    private void review() {
+        if (!isTakingNext) {
+            past.review(table.roster(), self.own().store(), isDisconnected);
+        }
+    }
+
+    /** Has that node compared what it remembers of this one? Any thread. */
+    public boolean hasCompared(DiskId store) {
+        return past.hasCompared(store);
+    }
+
+    /** The life that this node says it is in; {@link Generation#UNKNOWN} while it has claimed none. Any thread. */
+    public Generation claimed() {
+        return past.isClaimed() ? self.own().life() : Generation.UNKNOWN;
+    }
+
+    /** Asks that node to compare, since a message to or from it waits. */
+    public void askToCompare(DiskId store) {
+        if (!past.hasCompared(store)) {
+            gossipSender.ping(store);
+        }
+    }
+
+    /** What this node says of itself now. Before it has claimed a life, it only says that it is there. */
+    MemberRecord announcement() {
+        MemberRecord own = self.own();
+        return past.isClaimed()
+                ? own.with(past.told(own.life(), own.groups()))
+                : MemberRecord.unheard(own.store(), own.profile()).with(own.ring());
+    }
+
+    void heardPeer() {
+        if (startingUntil == null) {
+            startingUntil = context.clock()
+                    .monotonic()
+                    .plusMillis((long) context.settings().startingPeriods()
+                            * context.settings().periodMillis());
+        }
+    }
+
+    /** Takes an answer, after the records in it were heard. */
+    void answered(DiskId by, Gossip.Ack ack) {
+        if (table.roster().indexOf(by) >= 0) { // a node that is no member may never have heard of this one
+            past.answered(ack.id(), by);
+            review();
+        }
+    }
+
+    /** Is this message processed? A node without a claimed life only takes and gives answers to pings, or is silent. */
+    boolean accepts(Gossip gossip) {
+        return past.isClaimed() || gossip instanceof Gossip.Ack || gossip instanceof Gossip.Ping && !past.isSilent();
+    }
+
+    /** Takes another member's record of this node. */
+    void hear(MemberRecord heard) {
+        MemberRecord own = self.own();
+        boolean isStarting = startingUntil == null
+                || !context.clock().monotonic().isAfter(startingUntil)
+                || past.phase() != RollbackCheck.Phase.LIVING;
+        OwnRecordDecision then = OwnRecordDecision.on(own, heard, isStarting);
+        if (then != OwnRecordDecision.STOP) {
+            past.heard(own.life(), own.groups(), heard.groups());
+        }
+        if (past.phase() == RollbackCheck.Phase.IN_DOUBT) {
+            hearInDoubt(own, heard);
+            return;
+        }
+        switch (then) {
+            case NO_CHANGE -> self.announce(own.with(own.sweep().merge(heard.sweep())));
+            case REFUTE -> {
+                self.doubted();
+                self.announce(own.refuted(heard));
+            }
+            case TAKE_NEXT -> takeLifeAfter(heard.life());
+            case STOP -> self.superseded(heard.life());
+        }
+    }
+
+    /** Takes a later life of this node that the other end of a session knows of, as if gossip had named it. */
+    public void hearOf(Generation later) {
+        heardPeer();
+        MemberRecord own = self.own();
+        if (later.isAfter(own.life())) {
+            hear(MemberRecord.born(own.store(), later, own.profile(), RingVersion.NONE));
+        }
+    }
+
+    /** A node in doubt may be a copy of one that lives elsewhere, so it claims a life only when that one is dead. */
+    private void hearInDoubt(MemberRecord own, MemberRecord heard) {
+        boolean isLater =
+                heard.life().counter() >= own.life().counter() && !heard.life().equals(own.life());
+        if (past.isClaimed()) {
+            if (isLater) {
+                past.unclaim();
+            } else if (OwnRecordDecision.on(own, heard, false) == OwnRecordDecision.REFUTE) {
+                self.announce(own.refuted(heard));
+            }
+        } else if (heard.state() == MemberRecord.State.DEAD || !heard.isHeard()) {
+            if (isLater) {
+                takeLifeAfter(heard.life());
+            } else {
+                claimInDoubt();
+            }
+        }
+    }
+
+    private void takeLifeAfter(Generation heard) {
+        if (!isTakingNext) {
+            isTakingNext = true;
+            Generation next =
+                    new Generation(heard.counter() + 1, context.randomness().bits());
+            bootCounter.raise(next.counter(), () -> {
+                isTakingNext = false;
+                if (next.isAfter(self.own().life())) {
+                    self.announce((past.isClaimed() ? announcement() : self.own()).reborn(next));
+                    if (past.isSilent()) {
+                        claimInDoubt();
+                    }
+                    self.probeSome();
+                }
+            });
+        }
+    }
+
+    private void claimInDoubt() {
+        past.claim();
+        self.announce(announcement().with(new Profile(self.own().profile().endpoint(), DiskState.IN_DOUBT)));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.stator.node.rollback;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.node.message.DiskState;
+import dev.stator.node.view.ClusterView;
+import dev.stator.node.view.Liveness;
+import dev.stator.node.view.Standing;
+import dev.stator.ring.DiskId;
+import dev.stator.ring.Endpoint;
+import dev.stator.ring.Member;
+import dev.stator.ring.Placement;
+import dev.stator.ring.RingEpoch;
+import dev.stator.ring.RingState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A new node may take its place only if at most W-1 owners of each of its partitions are in doubt or dead (PROTOCOL
+ * rule 20).
+ */
+class QuarantineAdviceTest {
+    private static final Standing DOUBT = new Standing(Liveness.ALIVE, true, false, DiskState.IN_DOUBT);
+    private static final Standing DEAD = Standing.GONE;
+    private static final Standing SUSPECT = new Standing(Liveness.SUSPECT, true, false, DiskState.OK);
+    private static final Set<DiskId> ALL = Set.of(store(1), store(2), store(3), store(4), store(5));
+    private static final Standing CUT = new Standing(Liveness.ALIVE, false, false, DiskState.FULL);
+
+    /**
+     * Store 1 is in doubt. Partition 0 has the owners 1, 2, 3; partition 1 has 1, 4, 5; partition 2 has 3, 4, 5;
+     * partition 3 has 2, 3, 4.
+     */
+    private record Row(int writeQuorum, List<Integer> in, Standing standing, QuarantineAdvice advice) {}
+
+    private static QuarantineAdvice make(int missing) {
+        return new QuarantineAdvice(QuarantineAdvice.Action.MAKE_NEW, missing);
+    }
+
+    private static QuarantineAdvice await(int missing) {
+        return new QuarantineAdvice(QuarantineAdvice.Action.WAIT_FOR_HUMAN, missing);
+    }
+
+    @Test
+    void newNodeMayReplaceAtMostWMinusOneOwners() {
+        List<Row> rows = List.of(
+                new Row(2, List.of(), DOUBT, make(1)),
+                new Row(1, List.of(), DOUBT, await(1)),
+                new Row(2, List.of(2), DOUBT, await(2)),
+                new Row(2, List.of(4), DEAD, await(2)),
+                new Row(3, List.of(2), DOUBT, make(2)),
+                new Row(3, List.of(2, 4), DEAD, make(2)), // no partition has both
+                new Row(3, List.of(2, 3), DEAD, await(3)),
+                new Row(2, List.of(2, 3, 4, 5), SUSPECT, make(1)),
+                new Row(2, List.of(2, 3, 4, 5), CUT, make(1)),
+                new Row(2, List.of(2, 3, 4, 5), DOUBT, await(3)));
+
+        for (Row row : rows) {
+            assertThat(QuarantineAdvice.of(view(row.in(), row.standing()), ALL, row.writeQuorum()))
+                    .as(row.toString())
+                    .isEqualTo(row.advice());
+        }
+    }
+
+    @Test
+    void partitionsOfOtherOwnersDoNotMatter() {
+        ClusterView view = view(List.of(3, 4), DEAD);
+
+        assertThat(QuarantineAdvice.of(view, ALL, 3)).isEqualTo(make(2));
+    }
+
+    @Test
+    void unheardOwnersMayBeInDoubtToo() {
+        ClusterView view = view(List.of(), DOUBT);
+
+        assertThat(QuarantineAdvice.of(view, Set.of(), 2).then()).isEqualTo(QuarantineAdvice.Action.LOOK_AGAIN);
+        assertThat(QuarantineAdvice.of(view, Set.of(store(2), store(3), store(4)), 2)
+                        .then())
+                .isEqualTo(QuarantineAdvice.Action.LOOK_AGAIN);
+        assertThat(QuarantineAdvice.of(view, Set.of(store(2), store(3), store(4)), 3)
+                        .then())
+                .isEqualTo(QuarantineAdvice.Action.MAKE_NEW);
+        assertThat(QuarantineAdvice.of(view, Set.of(), 1).then()).isEqualTo(QuarantineAdvice.Action.WAIT_FOR_HUMAN);
+    }
+
+    private static ClusterView view(List<Integer> stores, Standing standing) {
+        List<Member> members = new ArrayList<>();
+        for (int i = 1; i <= 5; i++) {
+            members.add(new Member(store(i), "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
+        }
+        RingState ring = new RingState(
+                "test",
+                new RingEpoch(1),
+                3,
+                members,
+                List.of(owners(1, 2, 3), owners(1, 4, 5), owners(3, 4, 5), owners(2, 3, 4)),
+                Set.of());
+        ClusterView view = ClusterView.of(store(1), ring);
+        for (int store : stores) {
+            view = view.with(store(store), standing);
+        }
+        return view;
+    }
+
+    private static Placement owners(int... stores) {
+        List<DiskId> owners = new ArrayList<>();
+        for (int store : stores) {
+            owners.add(store(store));
+        }
+        return Placement.stable(1, owners);
+    }
+
+    private static DiskId store(int number) {
+        return new DiskId(0, number);
+    }
+}

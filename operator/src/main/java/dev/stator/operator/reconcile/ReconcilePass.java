@@ -1,0 +1,431 @@
+package dev.stator.operator.reconcile;
+
+import static dev.stator.operator.reconcile.NextCheck.AT_ONCE;
+import static dev.stator.operator.reconcile.NextCheck.SOON;
+import static dev.stator.operator.reconcile.NextCheck.STUCK;
+
+import dev.stator.operator.admin.Nodes;
+import dev.stator.operator.api.DeletionPolicy;
+import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.api.KeyValueStoreStatus;
+import dev.stator.operator.dependent.EventLog;
+import dev.stator.operator.dependent.StoreApi;
+import dev.stator.operator.desired.KeptAuthority;
+import dev.stator.operator.desired.Names;
+import dev.stator.operator.desired.NodeNetwork;
+import dev.stator.operator.desired.Platform;
+import dev.stator.operator.desired.StoreAddress;
+import dev.stator.operator.desired.StoreObjects;
+import dev.stator.operator.desired.TlsSecrets;
+import dev.stator.operator.link.LinkStatus;
+import dev.stator.operator.plan.Adoption;
+import dev.stator.operator.plan.BackupReport;
+import dev.stator.operator.plan.FixedSettings;
+import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.Observed;
+import dev.stator.operator.plan.RestoreReport;
+import dev.stator.operator.plan.RingDecision;
+import dev.stator.operator.plan.RolloutDecision;
+import dev.stator.operator.plan.StatusReport;
+import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.Volume;
+import dev.stator.ring.RingFormatException;
+import dev.stator.ring.RingState;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks one store, and takes the steps that follow. {@link #reconcile} lists them. A step that finds that the others
+ * cannot follow ends the pass with {@link EarlyEnd}.
+ */
+final class ReconcilePass {
+    /**
+     * What all passes of an operator share.
+     *
+     * @param defaultImage the image of nodes whose store names none
+     * @param refusedEviction the stores whose last eviction has failed
+     */
+    record Shared(
+            Nodes nodes,
+            EventLog events,
+            String defaultImage,
+            UpgradeTurns turns,
+            LastAnswers heard,
+            StatusThrottle pace,
+            Set<Names> refusedEviction) {}
+
+    /** The objects that tell which data a store holds. {@code head} is the ConfigMap of the ring. */
+    private record Found(
+            Optional<ConfigMap> head,
+            Optional<RingState> ring,
+            Map<String, StatefulSet> statefulSets,
+            List<Volume> volumes) {}
+
+    /** The pods of a store, how to call their nodes, and what these have answered. */
+    record Running(List<Pod> pods, Nodes.Access access, Observed seen) {}
+
+    private final Shared shared;
+    private final KeyValueStore store;
+    private final Names names;
+    private final StoreApi api;
+    private final Platform platform;
+    private final Instant now;
+    private final Certificates certificates;
+    private final StoreJobs jobs;
+
+    /** The objects that the store should have, in the order of writing, each with its current version. */
+    private final Map<HasMetadata, Optional<? extends HasMetadata>> wanted = new LinkedHashMap<>();
+
+    private Map<String, Secret> secrets = Map.of();
+    private @Nullable StoreLinks links;
+    private boolean hasActed;
+
+    ReconcilePass(Shared shared, KeyValueStore store, StoreApi api, StoreJobs jobs, Platform platform, Instant now) {
+        this.shared = shared;
+        this.store = store;
+        this.names = Names.of(store);
+        this.api = api;
+        this.jobs = jobs;
+        this.platform = platform;
+        this.now = now;
+        this.certificates = new Certificates(store, api, platform, now);
+    }
+
+    /** @return the time until the next check */
+    Duration run() {
+        try {
+            return reconcile();
+        } catch (EarlyEnd end) {
+            return end.next;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return refuse(Hold.stuck("RefusedByKubernetes", WriteRefusal.message(e))).next;
+        }
+    }
+
+    private Duration reconcile() throws EarlyEnd {
+        // 1. Protect volumes and renew certificates, even if a later step fails.
+        api.volumes().hold(store.getSpec().deletionPolicy() == DeletionPolicy.Delete);
+        secrets = certificates.renew();
+
+        // 2. Decide which data the volumes hold, and refuse a store that cannot be served.
+        Found found = read();
+        Adoption.Of data = adopt(found);
+        StoreObjects objects = describe(data, found);
+        TlsSecrets tls = certificates.wanted(data.clusterId(), secrets);
+
+        // 3. Read the state of pods and nodes, and decide.
+        Running running = observe(data.clusterId(), found, tls);
+        Observed seen = running.seen();
+        StorePlan plan = StorePlan.decide(store, seen, names::endpoint, objects.templates());
+        plan = inTurn(plan, objects, running.pods());
+        if (shared.refusedEviction().contains(names)) {
+            plan = plan.withoutGroup();
+        }
+
+        // 4. Read all objects with names of the store. If one belongs to another owner, change nothing.
+        wantSecrets(tls, found.volumes());
+        jobs.want(seen, wanted::put);
+        objects.all(plan.sizes(), plan.evictionsMax(seen), plan.replacedTogether(), certificates.clients())
+                .forEach(object -> wanted.put(links(seen).completed(object), find(object, found.statefulSets())));
+        requireOurs(existing());
+        takeOverOrphans(found, seen, plan);
+        requireStillCurrent(found, plan);
+
+        // 5. Write objects, take one disruptive step at most, and let volumes grow.
+        if (!store.getSpec().paused()) {
+            plan = write(plan, data, found, running);
+            links(seen).write(tls, this::record);
+            jobs.write(running, StoreAddress.of(store, secrets, certificates.clients()), this::record);
+        }
+
+        // 6. Write the status, and events for what changed.
+        return jobs.next(links(seen).next(finish(plan, seen)));
+    }
+
+    /** Decides about links once in a pass. */
+    private StoreLinks links(Observed seen) {
+        if (links == null) {
+            links = new StoreLinks(store, api, secrets, seen, now);
+        }
+        return links;
+    }
+
+    private Found read() throws EarlyEnd {
+        Optional<ConfigMap> head = api.ringHead();
+        Map<String, StatefulSet> statefulSets = api.statefulSets();
+        requireOurs(Stream.concat(head.stream(), statefulSets.values().stream()));
+        Optional<RingState> ring;
+        try {
+            ring = api.ring(head);
+        } catch (RingFormatException e) {
+            String cure =
+                    "; deleting ConfigMap " + names.ring() + " makes the operator recover the ring from the nodes";
+            throw refuse(Hold.stuck("RingUnreadable", e.getMessage() + cure));
+        }
+        List<PersistentVolumeClaim> claims = api.volumes().claims();
+        api.volumes().keep(claims, statefulSets.values());
+        if (statefulSets.values().stream().anyMatch(VolumeSizes::isRemade)) {
+            throw new EarlyEnd(SOON); // it is made again, and takes its pods back
+        }
+        if (!store.getSpec().paused() && api.volumes().removeDiskless(claims, statefulSets)) {
+            throw new EarlyEnd(AT_ONCE);
+        }
+        return new Found(head, ring, statefulSets, api.volumes().volumes(claims, uids(statefulSets), now));
+    }
+
+    private Adoption.Of adopt(Found found) throws EarlyEnd {
+        Optional<String> clusterId = found.ring()
+                .map(RingState::clusterId)
+                .or(() -> StoreObjects.clusterId(found.statefulSets().values()));
+        Adoption adoption = Adoption.decide(
+                store.getMetadata().getUid(), clusterId, FixedSettings.of(store.getSpec()), found.volumes());
+        if (adoption instanceof Adoption.Refused refused) {
+            throw refuse(refused.hold());
+        }
+        return (Adoption.Of) adoption;
+    }
+
+    private StoreObjects describe(Adoption.Of data, Found found) throws EarlyEnd {
+        StoreObjects objects =
+                new StoreObjects(store, data.clusterId(), shared.defaultImage(), found.statefulSets(), platform);
+        Optional<Hold> refusal = objects.refusal();
+        if (refusal.isPresent()) {
+            throw refuse(refusal.get());
+        }
+        return objects;
+    }
+
+    private Running observe(String clusterId, Found found, TlsSecrets tls) {
+        Nodes.Access access =
+                new Nodes.Access(tls.operator(), tls.internodeAuthorities(), TlsSecrets.nodes(store, clusterId));
+        List<Pod> pods = api.pods(uids(found.statefulSets()));
+        Observed seen = new Observer(store, api, shared.nodes(), shared.heard(), now)
+                .observe(clusterId, found.ring(), found.statefulSets(), pods, found.volumes(), access);
+        return new Running(pods, access, seen);
+    }
+
+    /**
+     * Pods that only the operator version asks for wait while another store has its turn. The store stays as declared.
+     */
+    private StorePlan inTurn(StorePlan plan, StoreObjects objects, List<Pod> pods) {
+        if (store.getSpec().paused() || pods.stream().anyMatch(objects::asksForAnother)) {
+            return plan;
+        }
+        Optional<Hold> hold = Optional.empty();
+        if (plan.rollout() instanceof RolloutDecision.Replace replace
+                && replace.pods().get(0).isReady()) {
+            hold = shared.turns().take(store, api, now);
+        } else if (plan.rollout() instanceof RolloutDecision.Wait wait && !UpgradeTurns.has(store)) {
+            hold = Optional.of(wait.hold());
+        }
+        return hold.map(why -> plan.with(new RolloutDecision.Later(why))).orElse(plan);
+    }
+
+    private void wantSecrets(TlsSecrets tls, List<Volume> volumes) {
+        for (Secret secret : tls.secrets()) {
+            String name = secret.getMetadata().getName();
+            wanted.put(
+                    name.equals(names.caKey()) ? KeptAuthority.of(secret, volumes) : secret,
+                    Optional.ofNullable(secrets.get(name)));
+        }
+    }
+
+    /**
+     * Returns a StatefulSet in the version that the decision about pods has read. So the write does not undo a later
+     * request for a restart.
+     */
+    private Optional<? extends HasMetadata> find(HasMetadata object, Map<String, StatefulSet> statefulSets) {
+        Optional<StatefulSet> read = statefulSets.values().stream()
+                .filter(set -> object instanceof StatefulSet)
+                .filter(set ->
+                        set.getMetadata().getName().equals(object.getMetadata().getName()))
+                .findFirst();
+        return read.isPresent() ? read : api.find(object);
+    }
+
+    private static Set<String> uids(Map<String, StatefulSet> statefulSets) {
+        return statefulSets.values().stream()
+                .map(set -> set.getMetadata().getUid())
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<HasMetadata> existing() {
+        return wanted.values().stream().flatMap(Optional::stream);
+    }
+
+    private void requireOurs(Stream<HasMetadata> objects) throws EarlyEnd {
+        List<HasMetadata> foreignObjects =
+                objects.filter(object -> !api.isOurs(object)).toList();
+        if (!foreignObjects.isEmpty()) {
+            throw refuse(api.nameTaken(foreignObjects));
+        }
+    }
+
+    /** Takes over objects that have lost their controller. The next pass reads them anew. */
+    private void takeOverOrphans(Found found, Observed seen, StorePlan plan) throws EarlyEnd {
+        List<HasMetadata> objects = new ArrayList<>(found.statefulSets().values());
+        existing().forEach(objects::add);
+        OrphanedObjects orphans = new OrphanedObjects(api, found.head(), objects);
+        if (orphans.names().isEmpty() || store.getSpec().paused()) {
+            return;
+        }
+        if (!api.isStillThere()) {
+            throw new EarlyEnd(AT_ONCE); // the resource was deleted without its objects, which must stay
+        }
+        Optional<String> denial = WriteRefusal.of(orphans::takeOver);
+        if (denial.isPresent()) {
+            report(seen, plan.denied(denial.get()));
+            throw new EarlyEnd(STUCK);
+        }
+        record(StoreEvents.tookOver(orphans.names()));
+        throw new EarlyEnd(AT_ONCE);
+    }
+
+    /** Reads again what must not have changed during the pass if it starts or stops pods. */
+    private void requireStillCurrent(Found found, StorePlan plan) throws EarlyEnd {
+        boolean startsPods = wanted.entrySet().stream()
+                .anyMatch(object -> object.getKey() instanceof StatefulSet
+                        && object.getValue().isEmpty());
+        if (startsPods && !api.isStillThere()) {
+            throw new EarlyEnd(AT_ONCE); // the resource was deleted, and new objects would start its pods again
+        }
+        boolean stopsPods = found.statefulSets().entrySet().stream()
+                .anyMatch(set -> plan.sizes().getOrDefault(set.getKey(), 0)
+                        < Objects.requireNonNullElse(set.getValue().getSpec().getReplicas(), 1));
+        if (stopsPods && !api.isAsRead(found.head())) {
+            throw new EarlyEnd(AT_ONCE); // the ring may have members again that had left it
+        }
+    }
+
+    /** @return the plan with the writes that Kubernetes has refused */
+    private StorePlan write(StorePlan plan, Adoption.Of data, Found found, Running running) {
+        boolean isBudgetInForce = wanted.entrySet().stream()
+                .filter(object -> object.getKey() instanceof PodDisruptionBudget)
+                .allMatch(object -> StoreApi.isAsWanted(object.getKey(), object.getValue()));
+        VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
+        DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record);
+        Optional<String> denial = WriteRefusal.of(() -> {
+            sizes.remake(wanted, running.seen(), plan.growth());
+            applyObjects(data);
+            removeEmptyPools(plan, found.statefulSets());
+            removeNetworkPolicy();
+            step.take(plan, found.head(), isBudgetInForce);
+        });
+        StorePlan written = denial.map(plan::denied).orElse(plan).with(sizes.grow(plan.growth()));
+        hasActed |= sizes.hasActed() || step.hasActed();
+        if (hasActed || denial.isPresent()) {
+            secrets = certificates.read();
+        }
+        return step.kept().map(written::with).orElse(written);
+    }
+
+    /** Creates or changes Secrets, Services, the PodDisruptionBudget and StatefulSets. That restarts no pod. */
+    private void applyObjects(Adoption.Of data) {
+        wanted.forEach((object, live) -> {
+            if (object instanceof StatefulSet set
+                    && live.orElse(null) instanceof StatefulSet now
+                    && StoreApi.isScaledByOthers(now, set)) {
+                record(StoreEvents.scaledByOthers(now, set.getSpec().getReplicas()));
+            }
+            boolean isMade = api.apply(object, live);
+            if (isMade && object instanceof StatefulSet) {
+                record(StoreEvents.created("StatefulSet", object.getMetadata().getName()));
+                if (data.isAdopted()) {
+                    record(StoreEvents.adopted(data.clusterId()));
+                }
+            }
+            hasActed |= isMade;
+        });
+    }
+
+    private void removeNetworkPolicy() {
+        NodeNetwork.unwanted(store)
+                .forEach(policy -> api.findIfAllowed(policy).filter(api::isOurs).ifPresent(api::delete));
+    }
+
+    private void removeEmptyPools(StorePlan plan, Map<String, StatefulSet> statefulSets) {
+        for (String pool : plan.emptyPools()) {
+            api.delete(Objects.requireNonNull(statefulSets.get(pool)));
+            record(StoreEvents.poolLeft(pool));
+            hasActed = true;
+        }
+    }
+
+    private Duration finish(StorePlan plan, Observed seen) {
+        boolean isUpgraded = plan.rollout() instanceof RolloutDecision.Done && seen.areMembersReady();
+        if (isUpgraded || store.getSpec().paused() || store.getSpec().stopped()) {
+            UpgradeTurns.end(store, api);
+        }
+        KeyValueStoreStatus status = report(seen, plan);
+        if (store.getSpec().stopped()) {
+            shared.heard().forget(seen.clusterId()); // otherwise all nodes count as silent when they start again
+        }
+        return plan.refused().isPresent() ? STUCK : hasActed ? AT_ONCE : NextCheck.of(store, plan, status);
+    }
+
+    /** Writes into the status why the operator changes nothing. */
+    private EarlyEnd refuse(Hold hold) {
+        report(Observed.nothing(store.getMetadata().getUid()), StorePlan.refused(store, hold));
+        return new EarlyEnd(hold.isWarning() ? STUCK : SOON);
+    }
+
+    private KeyValueStoreStatus report(Observed seen, StorePlan plan) {
+        List<Condition> before = Optional.ofNullable(store.getStatus())
+                .map(KeyValueStoreStatus::conditions)
+                .orElse(List.of());
+        KeyValueStoreStatus status = StatusReport.of(
+                store, seen, plan, names.url(store.getSpec().service().port()), certificates.report(secrets), now);
+        status = jobs.addTo(links(seen).addTo(status));
+        boolean isStep = plan.ring() instanceof RingDecision.Publish
+                && plan.ring().changing().isPresent();
+        if (isStep && shared.pace().isTooSoon(store, now) && StatusReport.isSameStory(store.getStatus(), status)) {
+            return status; // the next pass follows soon, and writes it
+        }
+        if (!status.equals(store.getStatus())) {
+            StoreEvents.turned(before, status.conditions()).forEach(this::record);
+            LinkStatus.turned(store.getStatus(), status).forEach(this::record);
+            RestoreReport.turned(store.getStatus(), status).forEach(this::record);
+            BackupReport.turned(store.getStatus(), status).forEach(this::record);
+            api.writeStatus(status);
+            shared.pace().wrote(store, now);
+        }
+        return status;
+    }
+
+    private void record(StoreEvents.Event event) {
+        shared.events().record(store, event, now);
+    }
+
+    /** Ends a pass before its last step, with the time until the next check. */
+    private static final class EarlyEnd extends Exception {
+        private final Duration next;
+
+        EarlyEnd(Duration next) {
+            this.next = next;
+        }
+    }
+}

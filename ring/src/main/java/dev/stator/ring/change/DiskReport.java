@@ -1,0 +1,45 @@
+package dev.stator.ring.change;
+
+import dev.stator.ring.RingEpoch;
+import java.util.Set;
+
+/**
+ * The report of a store, from {@code /status} or the answer to {@code PUT /v1/ring}. A store that does not answer, or
+ * whose answer lacks a field, has no report, and has proven nothing.
+ *
+ * @param settled the newest ring epoch that the store has settled (PROTOCOL §3); NONE where there is none
+ * @param unfilled the partitions that the store is joining at that epoch and has not filled
+ * @param sealed whether the store owns no partition and accepts no more writes
+ * @param hints the number of hints that the store keeps for others
+ * @param inDoubt whether the disk seems older than peers remember it (PROTOCOL rule 20)
+ * @param disk the state of its disk space
+ */
+public record DiskReport(
+        RingEpoch settled, Set<Integer> unfilled, boolean sealed, long hints, boolean inDoubt, Disk disk) {
+
+    /** The states of a disk as {@code /status} names them, in lower case. */
+    public enum Disk {
+        OK,
+        FILLING,
+        SCARCE,
+        FULL,
+        IN_DOUBT
+    }
+
+    public DiskReport {
+        unfilled = Set.copyOf(unfilled);
+        if (hints < 0) {
+            throw new IllegalArgumentException("a number of hints is not negative: " + hints);
+        }
+    }
+
+    /** Returns whether the store may be a source or a receiver of moves. */
+    boolean isTrusted() {
+        return !inDoubt && disk != Disk.IN_DOUBT;
+    }
+
+    /** Returns whether the store may get partitions: from {@code FILLING} on it accepts none. */
+    boolean hasRoom() {
+        return disk == Disk.OK;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.stator.ring.change;
+
+import dev.stator.ring.DiskId;
+import dev.stator.ring.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a move to its next phase when reports prove that this is safe (PROTOCOL §3).
+ *
+ * <pre>
+ * JOINT      → READ_NEW     the new owner has settled the ring and has filled all its partitions
+ *            → STABLE(O)    the new owner is lost, out of reach, in doubt or leaving, or its sources are out of reach
+ * READ_NEW   → STABLE(O')   the old owner has settled the ring, or enough of the other old ones have
+ *            → STABLE(O)    the disk of the new owner is gone
+ *            → JOINT_BACK   the new owner is removed by force, and may still answer reads
+ * JOINT_BACK → STABLE(O)    as from READ_NEW, with the sets exchanged
+ * </pre>
+ */
+final class MovePhases {
+    private final MoveReadiness stores;
+    private final Limits limits;
+    private final Obstacles obstacles;
+
+    MovePhases(MoveReadiness stores, Limits limits, Obstacles obstacles) {
+        this.stores = stores;
+        this.limits = limits;
+        this.obstacles = obstacles;
+    }
+
+    /** Returns the next placement of a partition, or the same one if the move must wait. */
+    Placement next(int partition, Placement now) {
+        if (now.move().isEmpty()) {
+            return now;
+        }
+        Placement.Move move = now.move().get();
+        return switch (now.phase()) {
+            case STABLE -> now;
+            case JOINT -> stores.isRemoved(move.to()) ? stable(now, now.owners()) : afterJoint(partition, now, move);
+            case READ_NEW -> afterReadNew(now, move);
+            case JOINT_BACK -> isSwitched(now.newOwners(), move.to(), move.from()) ? stable(now, now.owners()) : now;
+        };
+    }
+
+    private Placement afterReadNew(Placement now, Placement.Move move) {
+        if (stores.isGone(move.to())) {
+            return stable(now, now.owners());
+        } else if (stores.isRemoved(move.to())) {
+            return next(now, Placement.Phase.JOINT_BACK);
+        }
+        return isSwitched(now.owners(), move.from(), move.to()) ? stable(now, now.newOwners()) : now;
+    }
+
+    private Placement afterJoint(int partition, Placement now, Placement.Move move) {
+        boolean isFilled = stores.isFilled(move.to(), partition);
+        if (isFilled && stores.isActive(move.to())) {
+            return next(now, Placement.Phase.READ_NEW);
+        }
+        boolean isUnwanted = !stores.isActive(move.to()) || stores.isStranded(now.owners(), move.from(), move.to());
+        if (isUnwanted && mayGoBack(now)) {
+            return stable(now, now.owners());
+        }
+        if (isFilled) {
+            return next(now, Placement.Phase.READ_NEW);
+        }
+        waitFor(move);
+        return now;
+    }
+
+    private void waitFor(Placement.Move move) {
+        Optional<MoveReadiness.Blocked> blocked = stores.blockedReceiver(move.to());
+        if (blocked.isEmpty() && !stores.isRemoved(move.from()) && !stores.hasSettled(move.from())) {
+            blocked = Optional.of(new MoveReadiness.Blocked(stores.whyNot(move.from()), move.from()));
+        }
+        obstacles.replicaWaits(
+                blocked.map(MoveReadiness.Blocked::reason).orElse(Obstacle.Reason.MOVING),
+                stores.name(blocked.map(MoveReadiness.Blocked::store).orElse(move.to())));
+    }
+
+    /** Returns whether enough old owners are left. Otherwise only the new owner may have some acknowledged writes. */
+    private boolean mayGoBack(Placement now) {
+        return !stores.isRemoved(now.move().orElseThrow().from())
+                || stores.left(now.owners()).size() >= limits.writeQuorum();
+    }
+
+    /**
+     * Returns whether the old owners can no longer give any request a quorum. That is so when the leaving owner has
+     * settled the ring, or so many others have that every quorum contains one of them. A removed owner may still be
+     * alive, so its removal proves nothing.
+     */
+    private boolean isSwitched(List<DiskId> before, DiskId goes, DiskId comes) {
+        if (stores.isInDoubt(comes)) { // the data of the leaving owner may still be needed
+            obstacles.replicaWaits(Obstacle.Reason.STORE_IN_DOUBT, stores.name(comes));
+            return false;
+        }
+        if (stores.hasSettled(goes)) {
+            return true;
+        }
+        List<DiskId> others = new ArrayList<>(stores.left(before));
+        others.remove(goes);
+        int enough = Math.max(before.size() - limits.readQuorum() + 1, limits.writeQuorum());
+        int needed = stores.isRemoved(goes) ? Math.min(enough, others.size()) : enough;
+        if (others.stream().filter(stores::hasSettled).count() >= needed) {
+            return true;
+        }
+        DiskId missing = stores.isRemoved(goes)
+                ? others.stream()
+                        .filter(other -> !stores.hasSettled(other))
+                        .findFirst()
+                        .orElseThrow()
+                : goes;
+        obstacles.replicaWaits(stores.whyNot(missing), stores.name(missing));
+        return false;
+    }
+
+    private static Placement next(Placement now, Placement.Phase phase) {
+        return new Placement(now.version() + 1, phase, now.owners(), now.move());
+    }
+
+    static Placement stable(Placement now, List<DiskId> owners) {
+        return Placement.stable(now.version() + 1, owners);
+    }
+}
