@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Passes each event to the checkers, and keeps requests, violations and counts. */
 final class History {
@@ -26,7 +25,7 @@ final class History {
     private final List<UserWrite> writes = new ArrayList<>();
     private final List<Map<Place, StoredRecord>> newest = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private final Map<String, long[]> counts = new TreeMap<>();
+    private final Map<String, long[]> counts = new HashMap<>();
     private final Map<Key, Long> lost = new HashMap<>();
     private final Trace trace;
     private Runnable onViolation = () -> {};
@@ -141,15 +140,21 @@ final class History {
     }
 
     void onQueue(SimNode from, Message message) {
-        checkers.forEach(checker -> checker.onQueue(from, message));
+        for (Checker checker : checkers) {
+            checker.onQueue(from, message);
+        }
     }
 
     void onSend(SimNode from, Message message) {
-        checkers.forEach(checker -> checker.onSend(from, message));
+        for (Checker checker : checkers) {
+            checker.onSend(from, message);
+        }
     }
 
     void onArrive(SimNode from, SimNode to, Message message) {
-        checkers.forEach(checker -> checker.onArrive(from, to, message));
+        for (Checker checker : checkers) {
+            checker.onArrive(from, to, message);
+        }
     }
 
     void onRing(SimNode node, RingState ring) {

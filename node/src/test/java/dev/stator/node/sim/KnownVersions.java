@@ -12,6 +12,7 @@ import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class KnownVersions implements Checker {
     private final VersionRegistry registry;
     private final Purges purges;
     private final Map<Key, Set<Long>> checkedStates = new HashMap<>(); // digests of checked states
-    private final Map<VersionRegistry.Made, VersionRegistry.Made> replacers = new HashMap<>();
+    private final Map<VersionRegistry.Made, VersionRegistry.Made> replacers = new IdentityHashMap<>();
 
     KnownVersions(History history, VersionRegistry registry, Purges purges) {
         this.purges = purges;
@@ -83,7 +84,8 @@ final class KnownVersions implements Checker {
         }
         Map<Dot, VersionRegistry.Made> made = registry.of(key);
         List<VersionRegistry.Made> known = new ArrayList<>();
-        for (DottedSet.Entry entry : known(key, state).entries()) {
+        DottedSet dots = known(key, state);
+        for (DottedSet.Entry entry : dots.entries()) {
             for (long counter = 1; counter <= entry.upTo(); counter++) {
                 add(new Dot(entry.actor(), counter), made, known, key, where);
             }
@@ -93,7 +95,7 @@ final class KnownVersions implements Checker {
         }
         for (VersionRegistry.Made one : known) {
             if (state.known().contains(one.dot())) {
-                checkContext(key, one, state, where);
+                checkContext(key, one, state, dots, where);
                 checkReplaced(key, one, state, known, where);
             }
         }
@@ -110,13 +112,13 @@ final class KnownVersions implements Checker {
         }
     }
 
-    private void checkContext(Key key, VersionRegistry.Made one, KeyState state, Object where) {
+    private void checkContext(Key key, VersionRegistry.Made one, KeyState state, DottedSet known, Object where) {
         Optional<CausalContext> context = one.write().request().context();
         if (context.isEmpty() || context.get().dots().isEmpty()) {
             return;
         }
         DottedSet seen = context.get().dots();
-        if (!known(key, state).containsAll(seen)) {
+        if (!known.containsAll(seen)) {
             history.violated(
                     "a store that knows a write knows its context",
                     where + " knows " + one + " and not its whole context; key=" + key + " state=" + state);
@@ -156,7 +158,8 @@ final class KnownVersions implements Checker {
         if (usual != null && state.known().contains(usual.dot())) {
             return;
         }
-        for (VersionRegistry.Made other : known) {
+        for (int i = known.size() - 1; i >= 0; i--) { // an actor's later versions are the likelier ones
+            VersionRegistry.Made other = known.get(i);
             if (VersionRegistry.mayReplace(other, one)) {
                 replacers.put(one, other);
                 return;

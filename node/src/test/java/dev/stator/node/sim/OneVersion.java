@@ -102,7 +102,8 @@ final class OneVersion implements Checker {
     @Override
     public void onEnd(Operation operation) {
         KeyWrites keyWrites = keys.computeIfAbsent(operation.key(), any -> new KeyWrites());
-        keyWrites.isUnchecked |= history.mayBeLost(operation.key(), 0)
+        keyWrites.isUnchecked = keyWrites.isUnchecked
+                || history.mayBeLost(operation.key(), 0)
                 || keyWrites.writes.stream().anyMatch(OneVersion::isForwardedTwice);
         keyWrites.pending -= operation.write() == null ? 0 : 1;
         if (operation.write() == null) {

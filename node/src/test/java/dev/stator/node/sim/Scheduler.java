@@ -38,7 +38,11 @@ final class Scheduler {
     /** Stops the simulation. */
     static final class HaltedException extends RuntimeException {}
 
-    private final PriorityQueue<Event> queue = new PriorityQueue<>(256);
+    private static final long SOON_NANOS = 20 * MILLIS;
+
+    // Most events are due soon. Their own queue stays short, while thousands of timeouts wait in the other one.
+    private final PriorityQueue<Event> soon = new PriorityQueue<>();
+    private final PriorityQueue<Event> later = new PriorityQueue<>();
     private long now;
     private long sequence;
     private boolean isHalted;
@@ -54,7 +58,7 @@ final class Scheduler {
 
     Event after(long nanos, Runnable task) {
         Event event = new Event(now + Math.max(0, nanos), sequence++, task);
-        queue.add(event);
+        (nanos < SOON_NANOS ? soon : later).add(event);
         return event;
     }
 
@@ -66,11 +70,10 @@ final class Scheduler {
     /** Runs all events up to this time. */
     void runUntil(long nanos) {
         Event next;
-        while ((next = queue.peek()) != null && next.at <= nanos) {
+        while ((next = pollUntil(nanos)) != null) {
             if (isHalted) {
                 throw new HaltedException();
             }
-            queue.remove();
             Runnable task = next.task;
             if (task != null) {
                 now = next.at;
@@ -79,5 +82,14 @@ final class Scheduler {
             }
         }
         now = Math.max(now, nanos);
+    }
+
+    private @Nullable Event pollUntil(long nanos) {
+        Event near = soon.peek();
+        Event far = later.peek();
+        if (near != null && (far == null || near.compareTo(far) < 0)) {
+            return near.at <= nanos ? soon.poll() : null;
+        }
+        return far != null && far.at <= nanos ? later.poll() : null;
     }
 }

@@ -11,6 +11,7 @@ import dev.stator.node.wire.WireTrip;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,7 @@ final class SimNetwork {
     private final Link[][] links;
     private final Handshakes lives;
     private final Map<Long, Trip> trips = new LinkedHashMap<>();
+    private final Map<Class<?>, String> sentEvents = new HashMap<>();
     private long tripsBegun;
 
     SimNetwork(Cluster cluster, int nodes, Chance chance) {
@@ -130,7 +132,7 @@ final class SimNetwork {
         Link link = link(from, target);
         byte[] bytes = WireTrip.packed(message);
         cluster.history().onSend(from, message);
-        cluster.history().count("sent " + message.getClass().getSimpleName());
+        cluster.history().count(sentEvents.computeIfAbsent(message.getClass(), type -> "sent " + type.getSimpleName()));
         link.lifeHeard = Math.max(link.lifeHeard, from.life());
         if (link.isCut || chance.happens(link.loss)) {
             cluster.history().count("lost message");
