@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.InProcessCommand;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
@@ -154,6 +155,13 @@ final class Cluster implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(command, "--data", data.toString()));
         all.addAll(List.of(arguments));
         return shell.stator(all.toArray(new String[0]));
+    }
+
+    /** Runs a command for this cluster as an {@link InProcessCommand}. */
+    Shell.Result inProcess(String command, String... arguments) {
+        List<String> all = new ArrayList<>(List.of(command, "--data", data.toString()));
+        all.addAll(List.of(arguments));
+        return InProcessCommand.run(all.toArray(new String[0]));
     }
 
     /** Starts the stopped cluster again from the same directories. */
