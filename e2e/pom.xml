@@ -17,6 +17,7 @@
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-k3s</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-suite</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -25,22 +26,32 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} ${test.length}</argLine>
+          <runOrder>alphabetical</runOrder> <!-- dev.stator.KubernetesIT comes first: it takes longest -->
+          <excludes>
+            <exclude>**/k8s/*</exclude> <!-- KubernetesIT runs these classes, and -Dit.test=StoreIT runs one by itself -->
+            <exclude>**/*$*</exclude>
+          </excludes>
+        </configuration>
         <executions>
           <execution>
-            <!-- Each JVM runs one cluster of processes at a time. -->
-            <id>processes</id>
+            <!-- These tests assert what holds under any load, so several JVMs run them at once. -->
+            <id>together</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>
-              <excludedGroups>kubernetes,${excludedGroups}</excludedGroups>
+              <excludedGroups>alone,${excludedGroups}</excludedGroups>
               <forkCount>${test.clusters}</forkCount>
             </configuration>
           </execution>
           <execution>
-            <!-- All tests of one JVM share one Kubernetes. -->
-            <id>kubernetes</id>
+            <!-- These tests assert availability and cost, so they run one at a time. The goal verify judges both executions. -->
+            <id>alone</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
-              <groups>kubernetes</groups>
+              <groups>alone</groups>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>alone</reportNameSuffix> <!-- KubernetesIT has a report in both executions -->
             </configuration>
           </execution>
         </executions>
