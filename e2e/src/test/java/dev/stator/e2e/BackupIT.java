@@ -106,7 +106,7 @@ class BackupIT {
     /** Returns the commands in a block below a heading of the manual. */
     private static List<String> commands(String heading, int block) throws IOException {
         String manual = Files.readString(Path.of("..", "docs", "OPERATIONS.md"));
-        String[] parts = manual.substring(manual.indexOf("\n" + heading + "\n")).split("```bash\n|\n```\n", -1);
+        String[] parts = manual.substring(manual.indexOf(heading + "\n")).split("```bash\n|\n```\n", -1);
         return parts[2 * block + 1]
                 .lines()
                 .map(line -> line.replaceFirst("\\s+#.*", ""))

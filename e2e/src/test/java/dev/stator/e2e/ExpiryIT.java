@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Under steady puts with a TTL, disk use stays below the level that OPERATIONS.md gives, with real processes. {@code
+ * Under steady puts with a TTL, disk use stays below the level that SIZING.md gives, with real processes. {@code
  * -Dexpiry.seconds}, {@code -Dexpiry.puts} (a second) and {@code -Dexpiry.bytes} make it a longer measurement.
  */
 @Tag("ci")

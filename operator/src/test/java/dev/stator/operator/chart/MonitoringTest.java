@@ -35,9 +35,9 @@ class MonitoringTest {
     void everyAlertHasAHeadingInTheManual() throws IOException {
         List<String> headings = Files.readString(MANUAL)
                 .lines()
-                .filter(line -> line.startsWith("## "))
+                .filter(line -> line.startsWith("### "))
                 .map(line -> "docs/OPERATIONS.md#"
-                        + line.substring(3).toLowerCase(Locale.ROOT).replace(' ', '-'))
+                        + line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
                 .toList();
         List<String> runbooks = new ArrayList<>();
 
