@@ -1,11 +1,10 @@
 package dev.stator.operator.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,11 +23,8 @@ record ReferenceField(String prefix, String name, Schema parent) {
             "tolerations", "Toleration",
             "topologySpreadConstraints", "TopologySpreadConstraint");
 
-    /** All templates have the same fields, so one section describes them. */
+    /** All templates have the same fields, so the page lists only those of this one. */
     private static final String TEMPLATE = "spec.nodePools[].template";
-
-    /** A longer pattern is unreadable in a table, so the row refers to the CRD. */
-    private static final int PATTERN_CHARS_MAX = 40;
 
     Schema schema() {
         return parent.field(name).orElseThrow();
@@ -48,45 +44,38 @@ record ReferenceField(String prefix, String name, Schema parent) {
     }
 
     boolean hasSection() {
-        return isObject() && section().equals(path());
+        return isObject() && (prefix.isEmpty() || prefix.equals("spec."));
     }
 
-    private String section() {
-        return name.equals("template") ? TEMPLATE : path();
+    /** Returns whether the page lists the fields of this one. */
+    boolean isExpanded() {
+        return isObject() && (!name.equals("template") || path().equals(TEMPLATE));
+    }
+
+    String description() {
+        return schema().json().path("description").asText();
+    }
+
+    /** Returns the type, followed by the default and by the constraints that the description does not state. */
+    String type() {
+        List<String> all = new ArrayList<>(List.of((isList() ? "list of " : "") + elementType()));
+        if (isRequired()) {
+            all.add("required");
+        }
+        schema().defaultValue()
+                .filter(JsonNode::isValueNode)
+                .ifPresent(value -> all.add("default " + code(value.asText())));
+        List<String> constraints = new ArrayList<>();
+        if (parent.rules().stream().anyMatch(rule -> rule.message().endsWith("." + name + " is immutable"))) {
+            constraints.add("immutable");
+        }
+        range().ifPresent(constraints::add);
+        constraints.stream().filter(text -> !description().contains(text)).forEach(all::add);
+        return String.join(", ", all);
     }
 
     private boolean isObject() {
         return !element().fields().isEmpty() && !KUBERNETES_TYPES.containsKey(name);
-    }
-
-    String type() {
-        return (isList() ? "list of " : "") + elementType();
-    }
-
-    String defaultValue() {
-        return schema().defaultValue()
-                .map(value -> value.isValueNode() ? code(value.asText()) : "see its fields")
-                .orElse("");
-    }
-
-    String constraints() {
-        List<String> all = new ArrayList<>();
-        if (isRequired()) {
-            all.add("required");
-        }
-        if (parent.rules().stream().anyMatch(rule -> rule.message().endsWith("." + name + " is immutable"))) {
-            all.add("immutable");
-        }
-        range(schema(), "minItems", "maxItems").ifPresent(range -> all.add(range + " items"));
-        schema().json().path("x-kubernetes-list-map-keys").forEach(key -> all.add("unique " + code(key.asText())));
-        range(element(), "minimum", "maximum").ifPresent(all::add);
-        range(element(), "minLength", "maxLength")
-                .ifPresent(range -> all.add(range + " characters" + (isList() ? " each" : "")));
-        element()
-                .pattern()
-                .map(Pattern::pattern)
-                .ifPresent(text -> all.add(text.length() > PATTERN_CHARS_MAX ? "pattern in the CRD" : code(text)));
-        return String.join(", ", all);
     }
 
     private boolean isList() {
@@ -96,10 +85,10 @@ record ReferenceField(String prefix, String name, Schema parent) {
     private String elementType() {
         Schema element = element();
         if (isObject()) {
-            return "[object](#" + section().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "") + ")";
+            return isExpanded() ? "object" : "as " + code(TEMPLATE);
         }
         if (KUBERNETES_TYPES.containsKey(name)) {
-            return "Kubernetes " + code(KUBERNETES_TYPES.get(name));
+            return code(KUBERNETES_TYPES.get(name));
         }
         if (!element.allowed().isEmpty()) {
             return element.allowed().stream().map(ReferenceField::code).collect(Collectors.joining(" or "));
@@ -107,9 +96,10 @@ record ReferenceField(String prefix, String name, Schema parent) {
         return element.type().equals("object") ? "map" : element.type();
     }
 
-    private static Optional<String> range(Schema schema, String lower, String upper) {
-        Optional<Long> min = schema.limit(lower);
-        return schema.limit(upper)
+    private Optional<String> range() {
+        Optional<Long> min = element().limit("minimum");
+        return element()
+                .limit("maximum")
                 .map(max -> min.map(least -> least + " to " + max).orElse("at most " + max))
                 .or(() -> min.map(least -> "at least " + least));
     }

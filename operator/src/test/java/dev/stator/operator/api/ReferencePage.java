@@ -2,80 +2,92 @@ package dev.stator.operator.api;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Map;
 
-/** Writes {@code docs/KEYVALUESTORE.md} from the schema of the CRD, with a section for each object. */
+/**
+ * Writes {@code docs/KEYVALUESTORE.md} from the schema of the CRD. The spec, each object directly in it, and the status
+ * have a section. Deeper fields are rows with their path.
+ */
 final class ReferencePage {
     private static final String HEAD = """
             # KeyValueStore reference
 
             This page lists the fields of the resource `KeyValueStore` (`stator.dev/v1alpha1`, short name `kvs`).
-            `kubectl explain kvs.spec` shows the same descriptions, and the [glossary](GLOSSARY.md) defines their terms.
+            The [CRD](../crds/keyvaluestores.stator.dev.yaml) also limits the length and the form of strings and lists.
 
-            The page is generated from the [CRD](../crds/keyvaluestores.stator.dev.yaml). To change it, edit the types
-            in `dev.stator.operator.api` and run this command:
-
-            ```bash
-            %s
-            ```
+            <!-- Generated from dev.stator.operator.api by: %s -->
             """.formatted(GeneratedCrd.REWRITE);
 
-    private record Column(String title, Function<ReferenceField, String> cell) {}
+    private final StringBuilder text = new StringBuilder(HEAD);
 
-    private static final List<Column> COLUMNS = List.of(
-            new Column("Field", field -> "`" + field.name() + "`"),
-            new Column("Type", ReferenceField::type),
-            new Column("Default", ReferenceField::defaultValue),
-            new Column("Constraints", ReferenceField::constraints),
-            new Column("Description", field -> description(field.schema())));
+    /** The path of the first field with each description. */
+    private final Map<String, String> described = new HashMap<>();
 
     private ReferencePage() {}
 
     static String of(Schema resource) {
-        return HEAD + section("The resource", "", resource, resource);
+        ReferencePage page = new ReferencePage();
+        page.addRules(resource.rules());
+        fields("", resource).stream().filter(ReferenceField::hasSection).forEach(page::addSection);
+        return page.text.toString();
     }
 
-    /** Returns the section of an object, followed by the sections of the objects in it. */
-    private static String section(String title, String prefix, Schema described, Schema object) {
-        List<ReferenceField> fields = object.fields().stream()
+    /** Adds the section of an object, followed by the sections of the objects in it. */
+    private void addSection(ReferenceField object) {
+        text.append("\n## `" + object.path() + "`\n").append(wrapped(escaped(object.description()), ""));
+        text.append("\n| Field | Type | Description |\n|---|---|---|\n");
+        addRules(addRows(object, object.path() + "."));
+        fields(object).stream().filter(ReferenceField::hasSection).forEach(this::addSection);
+    }
+
+    /** Adds a row for each field below an object, and returns the validation rules of all of them. */
+    private List<Schema.Rule> addRows(ReferenceField object, String section) {
+        List<Schema.Rule> rules = new ArrayList<>(object.element().rules());
+        for (ReferenceField field : fields(object)) {
+            if (!field.hasSection()) {
+                String name = field.path().substring(section.length());
+                text.append("| `" + name + "` | " + field.type() + " | " + description(field) + " |\n");
+                if (field.isExpanded()) {
+                    rules.addAll(addRows(field, section));
+                }
+            }
+        }
+        return rules;
+    }
+
+    /** Refers to an earlier field in place of repeating its description. */
+    private String description(ReferenceField field) {
+        String first = described.computeIfAbsent(field.description(), description -> field.path());
+        return first.equals(field.path()) || !first.endsWith("." + field.name())
+                ? escaped(field.description())
+                : "See `" + first + "`.";
+    }
+
+    /** Leaves out the rules that only make a field immutable, since its row says so. */
+    private void addRules(List<Schema.Rule> rules) {
+        List<String> items = rules.stream()
+                .map(Schema.Rule::message)
+                .filter(message -> !message.endsWith(" is immutable"))
+                .map(message -> wrapped("- " + escaped(message) + ".", "  "))
+                .toList();
+        if (!items.isEmpty()) {
+            text.append('\n').append(String.join("", items));
+        }
+    }
+
+    private static List<ReferenceField> fields(ReferenceField object) {
+        return fields(object.path() + ".", object.element());
+    }
+
+    /** Returns the fields of an object, the required ones first. */
+    private static List<ReferenceField> fields(String prefix, Schema object) {
+        return object.fields().stream()
                 .filter(name -> !(prefix + name).equals("metadata"))
                 .map(name -> new ReferenceField(prefix, name, object))
                 .sorted(Comparator.comparing(field -> !field.isRequired()))
                 .toList();
-        StringBuilder text = new StringBuilder("\n## " + title + "\n");
-        text.append(wrapped(description(described), "")).append('\n').append(table(fields));
-        if (!object.rules().isEmpty()) {
-            text.append("\nValidation rules:\n\n");
-            object.rules().forEach(rule -> text.append(wrapped("- " + escaped(rule.message()) + ".", "  ")));
-        }
-        for (ReferenceField field : fields) {
-            if (field.hasSection()) {
-                text.append(section("`" + field.path() + "`", field.path() + ".", field.schema(), field.element()));
-            }
-        }
-        return text.toString();
-    }
-
-    /** Leaves out the columns that are empty in every row. */
-    private static String table(List<ReferenceField> fields) {
-        List<Column> columns = COLUMNS.stream()
-                .filter(column -> fields.stream().map(column.cell()).anyMatch(cell -> !cell.isEmpty()))
-                .toList();
-        StringBuilder table = new StringBuilder(row(columns, Column::title));
-        table.append("|---".repeat(columns.size())).append("|\n");
-        fields.forEach(
-                field -> table.append(row(columns, column -> column.cell().apply(field))));
-        return table.toString();
-    }
-
-    private static String row(List<Column> columns, Function<Column, String> cell) {
-        return columns.stream().map(cell).collect(Collectors.joining(" | ", "| ", " |\n"));
-    }
-
-    private static String description(Schema schema) {
-        return escaped(schema.json().path("description").asText());
     }
 
     private static String escaped(String text) {

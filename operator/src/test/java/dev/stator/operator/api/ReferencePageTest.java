@@ -7,48 +7,62 @@ import org.junit.jupiter.api.Test;
 /** {@link CrdTest} checks that the committed page is current. */
 class ReferencePageTest {
     @Test
-    void rowHasTheTypeDefaultAndConstraintsOfItsField() throws Exception {
-        String page = page("""
+    void rowHasTheTypeTheDefaultAndTheConstraintsThatItsDescriptionLacks() throws Exception {
+        String page = pageOfSpec("""
                 required: [size]
                 properties:
                   mode: {type: string, enum: [A, B], default: A, description: Selects.}
+                  rate: {type: integer, minimum: 1, maximum: 9, description: Is 1 to 9.}
                   size: {type: integer, minimum: 1, maximum: 7, description: Counts.}
-                x-kubernetes-validations: [{rule: self.size == oldSelf.size, message: spec.size is immutable}]
+                x-kubernetes-validations:
+                - {rule: self.size == oldSelf.size, message: spec.size is immutable}
+                - {rule: self.size != 4, message: spec.size must not be 4}
                 """);
 
         assertThat(page).endsWith("""
-                | Field | Type | Default | Constraints | Description |
-                |---|---|---|---|---|
-                | `size` | integer |  | required, immutable, 1 to 7 | Counts. |
-                | `mode` | `A` or `B` | `A` |  | Selects. |
+                | Field | Type | Description |
+                |---|---|---|
+                | `size` | integer, required, immutable, 1 to 7 | Counts. |
+                | `mode` | `A` or `B`, default `A` | Selects. |
+                | `rate` | integer | Is 1 to 9. |
 
-                Validation rules:
-
-                - spec.size is immutable.
+                - spec.size must not be 4.
                 """);
     }
 
     @Test
     void markdownCharactersStayText() throws Exception {
-        String page = page("properties: {name: {type: string, pattern: 'a*|b', description: '<a> | * *'}}");
+        String page = pageOfSpec("properties: {name: {type: string, default: 'a*|b', description: '<a> | * *'}}");
 
-        assertThat(page).contains("| `name` | string | `a*\\|b` | \\<a> \\| \\* \\* |");
+        assertThat(page).contains("| `name` | string, default `a*\\|b` | \\<a> \\| \\* \\* |");
     }
 
     @Test
-    void nestedObjectGetsASectionUnlessKubernetesDocumentsIt() throws Exception {
-        String page = page("""
+    void objectOfTheSpecGetsASectionUnlessKubernetesDocumentsIt() throws Exception {
+        String page = pageOfSpec("""
                 properties:
-                  pools: {type: array, items: {type: object, properties: {name: {type: string}}}}
+                  pools: {type: array, items: {type: object, properties: {disk: {properties: {size: {type: string}}}}}}
                   affinity: {type: object, properties: {nodeAffinity: {type: object}}}
                 """);
 
         assertThat(page)
-                .contains("| `pools` | list of [object](#pools) |", "## `pools[]`", "Kubernetes `Affinity`")
+                .contains("## `spec.pools[]`", "| `disk.size` | string |", "| `affinity` | `Affinity` |")
                 .doesNotContain("nodeAffinity");
     }
 
-    private static String page(String schema) throws YamlDocuments.Unreadable {
+    @Test
+    void repeatedFieldRefersToTheFirst() throws Exception {
+        String page = pageOfSpec("""
+                properties:
+                  backup: {properties: {secret: {type: string, description: Names a Secret.}}}
+                  restore: {properties: {secret: {type: string, description: Names a Secret.}}}
+                """);
+
+        assertThat(page).containsOnlyOnce("Names a Secret.").contains("See `spec.backup.secret`.");
+    }
+
+    private static String pageOfSpec(String spec) throws YamlDocuments.Unreadable {
+        String schema = "properties:\n  spec:\n" + spec.indent(4);
         return ReferencePage.of(new Schema(YamlDocuments.of(schema).get(0)));
     }
 }
