@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs the Java client from a clone of this repository, by the command of docs/JAVA-CLIENT.md, and runs the program of
- * docs/JAVA-CLIENT.md in a project of its own.
+ * Installs the Java client from a clone of this repository, by the command of docs/JAVA-CLIENT.md, and runs the program
+ * of that page in a project of its own.
  */
 @Tag("long")
 class ClientLibraryIT {
