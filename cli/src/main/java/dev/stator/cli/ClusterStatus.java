@@ -106,7 +106,7 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
                 entry.put("diskUsedShare", disk.path("usedShare").asDouble());
                 entry.put("diskState", disk.path("state").asText());
             }
-            NodeAdmin.doubtAndAdvice(status.get()).ifPresent(why -> entry.put("inDoubt", why));
+            NodeAdmin.quarantineAndAdvice(status.get()).ifPresent(why -> entry.put("inDoubt", why));
             NodeAdmin.treePairsDue(status.get()).ifPresent(pairs -> entry.put("treePairsDue", pairs));
         }
         return entry;

@@ -42,7 +42,7 @@ final class ServingCheck {
                 ClientConfig.of(nodes, Files.readString(cluster.ca())).withoutRing())) {
             while (client.blocking().get(Key.of("stator-up")) instanceof ReadResult.Failed failed
                     && cluster.nodes().stream()
-                            .allMatch(node -> NodeAdmin.inDoubt(node.admin()).isEmpty())) {
+                            .allMatch(node -> NodeAdmin.quarantine(node.admin()).isEmpty())) {
                 if (System.nanoTime() - begun >= patience.toNanos()) {
                     throw new Failure("the nodes are ready, but requests fail: " + failed.reason());
                 }

@@ -36,7 +36,7 @@ class PeerViewsTest {
     }
 
     @Test
-    void unreachableNodeInDoubtIsShownAsInDoubt() throws JsonProcessingException {
+    void unreachableNodeInQuarantineIsShownAsInQuarantine() throws JsonProcessingException {
         views.add(new ObjectMapper()
                 .readTree("{\"name\":\"n2\",\"members\":[{\"name\":\"n1\",\"liveness\":\"ALIVE\",\"reachable\":false,"
                         + "\"slow\":false,\"disk\":\"in_doubt\"}]}"));

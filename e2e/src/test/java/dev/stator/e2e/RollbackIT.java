@@ -54,7 +54,7 @@ class RollbackIT {
 
             assertThat(start.exit()).isNotZero();
             assertThat(start.err()).contains("in doubt").contains("docs/OPERATIONS.md");
-            assertIsInDoubt(cluster);
+            assertIsQuarantined(cluster);
             Eventually.within(60, "the advice of the node, which depends on the other owners")
                     .until(() -> cluster.statusOf(BACK)
                             .path("inDoubtAdvice")
@@ -140,7 +140,7 @@ class RollbackIT {
         }
     }
 
-    private static void assertIsInDoubt(Cluster cluster) throws IOException {
+    private static void assertIsQuarantined(Cluster cluster) throws IOException {
         Cluster.Node node = cluster.node(BACK);
         assertThat(cluster.isReady(BACK)).isFalse();
         assertThat(cluster.bash("curl -sS -m 2 " + node.admin() + "/readyz").out())

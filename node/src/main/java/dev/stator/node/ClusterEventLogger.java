@@ -37,14 +37,14 @@ final class ClusterEventLogger implements ClusterEvents {
         log.info(
                 "member {} store={} life={} before={} accusers={}",
                 now.state().name().toLowerCase(Locale.ROOT),
-                now.store(),
-                now.life(),
+                now.diskId(),
+                now.generation(),
                 before.state().name().toLowerCase(Locale.ROOT),
                 now.accusers());
     }
 
     @Override
-    public void inDoubt(String reason) {
+    public void quarantine(String reason) {
         log.error(
                 "this node is quarantined after a disk rollback: it keeps its data and serves no requests; see "
                         + "docs/OPERATIONS.md, \"A node quarantined after a disk rollback\""
@@ -53,7 +53,7 @@ final class ClusterEventLogger implements ClusterEvents {
     }
 
     @Override
-    public void mustBeginInDoubt(String reason) {
+    public void mustBeginQuarantined(String reason) {
         onFatal.accept(new IllegalStateException(
                 "this node detected a disk rollback after it served requests: the process restarts in quarantine; "
                         + reason));

@@ -107,7 +107,7 @@ final class Node {
 
         Clock clock = new SystemClock();
         Endpoint endpoint = new Endpoint(config.host(), config.httpPort(), config.internodePort());
-        self = new LocalNode(config.settings().clusterId(), directory.storeId(), endpoint);
+        self = new LocalNode(config.settings().clusterId(), directory.diskId(), endpoint);
         internode = new Internode(
                 self,
                 WireSettings.DEFAULTS.withQueueBytesMax(capacity.queueBytes(config.shards())),
@@ -128,7 +128,7 @@ final class Node {
         for (EventExecutor executor : loops) {
             NettyLoop loop = new NettyLoop((EventLoop) executor, onFatal);
             int index = seats.size();
-            Ports doors = new Ports(
+            Ports shardPorts = new Ports(
                     clock,
                     loop,
                     gatedNetwork.to(internode.network(index)),
@@ -138,19 +138,19 @@ final class Node {
                     values,
                     copies,
                     new BackgroundPace(loop, background));
-            Shard shard = new Shard(shardConfig(index), doors);
+            Shard shard = new Shard(shardConfig(index), shardPorts);
             shards.add(shard);
-            ports.add(doors);
+            ports.add(shardPorts);
             seats.add(new Kernel.ShardOnLoop(shard, loop));
         }
         EventExecutor firstLoop = loops.iterator().next();
-        Generation life = new Generation(directory.countBoot(), new SystemRandomness().bits());
+        Generation generation = new Generation(directory.countBoot(), new SystemRandomness().bits());
         kernel = new Kernel(
                 seats,
                 ports.get(0),
                 gatedNetwork,
                 MembershipStart.of(
-                        life,
+                        generation,
                         endpoint,
                         engine.bootCounter(firstLoop),
                         new DiskHistory(engine.groupsAtStart(), engine::syncedGroups, engine.lost())),
@@ -171,7 +171,8 @@ final class Node {
                         new InetSocketAddress(config.bind(), config.internodePort()),
                         kernel,
                         kernel,
-                        new RollbackAcceptance(directory, () -> kernel.inDoubt().isPresent(), adminLoops, onFatal),
+                        new RollbackAcceptance(
+                                directory, () -> kernel.quarantine().isPresent(), adminLoops, onFatal),
                         kernel)
                 .toCompletableFuture()
                 .get();
@@ -208,7 +209,7 @@ final class Node {
                 "node started name={} store={} storeId={} shards={} tls={} https={} internode={} admin={}",
                 config.name(),
                 config.store(),
-                directory.storeId(),
+                directory.diskId(),
                 config.shards(),
                 TlsContexts.provider(),
                 config.httpPort(),
@@ -283,7 +284,7 @@ final class Node {
 
     private ShardConfig shardConfig(int index) {
         return new ShardConfig(
-                directory.storeId(),
+                directory.diskId(),
                 index,
                 config.shards(),
                 config.settings(),
@@ -308,25 +309,25 @@ final class Node {
         }
         if (view.isEmpty()) {
             notReady.add("no ring was published yet");
-        } else if (view.get().ring().member(directory.storeId()).isEmpty()) {
+        } else if (view.get().ring().member(directory.diskId()).isEmpty()) {
             notReady.add("this node's disk ID is not in the ring");
         }
-        view.flatMap(now -> now.ring().member(directory.storeId()))
+        view.flatMap(now -> now.ring().member(directory.diskId()))
                 .filter(member -> !self.canBeWith(member.endpoint()))
                 .ifPresent(member -> notReady.add(
                         "the ring names this node " + member.endpoint().host()
                                 + ", where its disk was copied from: it waits for the operator's next ring"));
-        Optional<NodeStatus.Quarantine> inDoubt =
-                kernel.inDoubt().map(why -> new NodeStatus.Quarantine(why, advice(view)));
-        if (inDoubt.isPresent()) {
-            notReady.add("the node is quarantined: " + inDoubt.get().reason() + "; "
-                    + inDoubt.get().advice());
+        Optional<NodeStatus.Quarantine> quarantine =
+                kernel.quarantine().map(why -> new NodeStatus.Quarantine(why, advice(view)));
+        if (quarantine.isPresent()) {
+            notReady.add("the node is quarantined: " + quarantine.get().reason() + "; "
+                    + quarantine.get().advice());
         } else if (kernel.isAsking()) {
             notReady.add("the node is asking its peers for its last generation, to detect a disk rollback");
         }
         return new NodeStatus(
                 config.name(),
-                directory.storeId(),
+                directory.diskId(),
                 config.settings().clusterId(),
                 shards.get(0).incarnation(),
                 notReady.isEmpty(),
@@ -339,7 +340,7 @@ final class Node {
                 disk.last(),
                 partitionBytes(view),
                 links.seen(),
-                inDoubt);
+                quarantine);
     }
 
     /** The average over some owned partitions, which all are about equally large. */
@@ -366,7 +367,7 @@ final class Node {
         Set<DiskId> heard = new HashSet<>();
         for (MemberSeen member : kernel.members()) {
             if (member.record().isHeard()) {
-                heard.add(member.record().store());
+                heard.add(member.record().diskId());
             }
         }
         return view.map(now -> QuarantineAdvice.of(now, heard, config.settings().writeQuorum())

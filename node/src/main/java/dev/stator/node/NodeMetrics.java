@@ -130,7 +130,7 @@ final class NodeMetrics extends Collector {
         all.add(gauge(
                 "stator_in_doubt",
                 "1 if this node is quarantined after a disk rollback, and serves no requests.",
-                kernel.inDoubt().isPresent() ? 1 : 0));
+                kernel.quarantine().isPresent() ? 1 : 0));
         all.add(gauge(
                 "stator_ring_epoch",
                 "The epoch of the current ring; 0 without one.",
@@ -140,8 +140,8 @@ final class NodeMetrics extends Collector {
         if (view != null) {
             Map<String, Integer> byState = new TreeMap<>(Map.of("reachable", 0, "unreachable", 0));
             present(view)
-                    .forEach(store ->
-                            byState.merge(view.isReachable(store) ? "reachable" : "unreachable", 1, Integer::sum));
+                    .forEach(diskId ->
+                            byState.merge(view.isReachable(diskId) ? "reachable" : "unreachable", 1, Integer::sum));
             byState.forEach((state, count) -> members.addMetric(List.of(state), count));
         }
         all.add(members);
@@ -153,7 +153,7 @@ final class NodeMetrics extends Collector {
         return view.ring().members().values().stream()
                 .filter(member -> member.state() != Member.State.LEFT)
                 .map(Member::id)
-                .filter(store -> !view.ring().removed().contains(store))
+                .filter(diskId -> !view.ring().removed().contains(diskId))
                 .collect(Collectors.toSet());
     }
 
@@ -165,9 +165,9 @@ final class NodeMetrics extends Collector {
             Map<Liveness, Integer> counts = new EnumMap<>(Liveness.class);
             Set<DiskId> present = present(view);
             boolean slowMarksCount = view.slowMarksCount(present);
-            for (DiskId store : present) {
-                counts.merge(view.liveness(store), 1, Integer::sum);
-                slow += slowMarksCount && view.isSlow(store) ? 1 : 0;
+            for (DiskId diskId : present) {
+                counts.merge(view.liveness(diskId), 1, Integer::sum);
+                slow += slowMarksCount && view.isSlow(diskId) ? 1 : 0;
             }
             for (Liveness liveness : Liveness.values()) {
                 members.addMetric(List.of(liveness.name().toLowerCase(Locale.ROOT)), counts.getOrDefault(liveness, 0));

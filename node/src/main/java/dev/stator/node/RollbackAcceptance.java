@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 final class RollbackAcceptance implements RollbackControl {
     private final DataDirectory directory;
-    private final BooleanSupplier isInDoubt;
+    private final BooleanSupplier isQuarantined;
     private final Executor disk;
     private final Consumer<Throwable> end;
 
@@ -21,23 +21,23 @@ final class RollbackAcceptance implements RollbackControl {
      * @param disk runs one task at a time, which may block
      * @param end ends the process, which its supervisor restarts
      */
-    RollbackAcceptance(DataDirectory directory, BooleanSupplier isInDoubt, Executor disk, Consumer<Throwable> end) {
+    RollbackAcceptance(DataDirectory directory, BooleanSupplier isQuarantined, Executor disk, Consumer<Throwable> end) {
         this.directory = directory;
-        this.isInDoubt = isInDoubt;
+        this.isQuarantined = isQuarantined;
         this.disk = disk;
         this.end = end;
     }
 
     @Override
-    public void accept(DiskId store, Consumer<Acceptance> then) {
-        disk.execute(() -> then.accept(save(store)));
+    public void accept(DiskId diskId, Consumer<Acceptance> then) {
+        disk.execute(() -> then.accept(save(diskId)));
     }
 
-    private Acceptance save(DiskId store) {
-        if (!store.equals(directory.storeId())) {
-            return new Acceptance.Refused("this node has disk ID " + directory.storeId());
+    private Acceptance save(DiskId diskId) {
+        if (!diskId.equals(directory.diskId())) {
+            return new Acceptance.Refused("this node has disk ID " + directory.diskId());
         }
-        if (!isInDoubt.getAsBoolean()) { // otherwise the acceptance would apply to a later doubt
+        if (!isQuarantined.getAsBoolean()) { // otherwise the acceptance would apply to a later doubt
             return new Acceptance.Refused("this node is not quarantined");
         }
         try {

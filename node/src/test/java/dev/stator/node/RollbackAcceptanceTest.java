@@ -42,8 +42,8 @@ class RollbackAcceptanceTest {
 
     @Test
     void acceptanceIsOnDiskBeforeTheProcessRestarts() {
-        Acceptance first = accept(directory.storeId(), true);
-        Acceptance again = accept(directory.storeId(), true);
+        Acceptance first = accept(directory.diskId(), true);
+        Acceptance again = accept(directory.diskId(), true);
 
         assertThat(path.resolve("accept-rollback")).exists();
         assertThat(again).isInstanceOf(Acceptance.Accepted.class);
@@ -54,16 +54,15 @@ class RollbackAcceptanceTest {
 
     /** A stored acceptance would apply to a later doubt, which no person has seen. */
     @Test
-    void acceptanceForAStoreThatIsNotInDoubtIsRefused() {
-        assertThat(accept(directory.storeId(), false))
-                .isEqualTo(new Acceptance.Refused("this node is not quarantined"));
+    void acceptanceForANodeThatIsNotInQuarantineIsRefused() {
+        assertThat(accept(directory.diskId(), false)).isEqualTo(new Acceptance.Refused("this node is not quarantined"));
         assertThat(path.resolve("accept-rollback")).doesNotExist();
     }
 
     @Test
-    void acceptanceForAnotherStoreIsRefused() {
+    void acceptanceForAnotherNodeIsRefused() {
         assertThat(accept(new DiskId(1, 2), true))
-                .isEqualTo(new Acceptance.Refused("this node has disk ID " + directory.storeId()));
+                .isEqualTo(new Acceptance.Refused("this node has disk ID " + directory.diskId()));
         assertThat(path.resolve("accept-rollback")).doesNotExist();
     }
 
@@ -71,13 +70,13 @@ class RollbackAcceptanceTest {
     void acceptanceThatCannotBeSavedIsRefused() throws IOException {
         Files.createDirectory(path.resolve("accept-rollback.new")); // the file is first created here
 
-        assertThat(accept(directory.storeId(), true)).isInstanceOf(Acceptance.Refused.class);
+        assertThat(accept(directory.diskId(), true)).isInstanceOf(Acceptance.Refused.class);
         assertThat(ends).isEmpty();
     }
 
-    private Acceptance accept(DiskId store, boolean isInDoubt) {
+    private Acceptance accept(DiskId diskId, boolean isQuarantined) {
         List<Acceptance> answers = new ArrayList<>();
-        new RollbackAcceptance(directory, () -> isInDoubt, Runnable::run, ends::add).accept(store, answers::add);
+        new RollbackAcceptance(directory, () -> isQuarantined, Runnable::run, ends::add).accept(diskId, answers::add);
         return answers.get(0);
     }
 }

@@ -45,8 +45,8 @@ public final class PreferenceList {
         return owners;
     }
 
-    public boolean isOwner(DiskId store) {
-        return owners.contains(store);
+    public boolean isOwner(DiskId diskId) {
+        return owners.contains(diskId);
     }
 
     /** Returns the fallbacks. Each iterator walks the ring anew, and only as far as needed. */

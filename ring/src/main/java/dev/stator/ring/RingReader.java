@@ -68,7 +68,7 @@ final class RingReader {
         }
     }
 
-    DiskId store() {
+    DiskId diskId() {
         requireLeft(16, "a storeId");
         return new DiskId(bytes.getLong(), bytes.getLong());
     }

@@ -73,10 +73,10 @@ public final class RingState {
                 throw new IllegalArgumentException(
                         "partition " + p + " has " + placement.owners().size() + " owners, the factor is " + factor);
             }
-            for (DiskId store : placement.writers()) {
-                if (checked.add(store) && !members.containsKey(store)) {
+            for (DiskId diskId : placement.writers()) {
+                if (checked.add(diskId) && !members.containsKey(diskId)) {
                     throw new IllegalArgumentException(
-                            "partition " + p + " is owned by a node that is not a member: " + store);
+                            "partition " + p + " is owned by a node that is not a member: " + diskId);
                 }
             }
         }
@@ -104,8 +104,8 @@ public final class RingState {
         return members;
     }
 
-    public Optional<Member> member(DiskId store) {
-        return Optional.ofNullable(members.get(store));
+    public Optional<Member> member(DiskId diskId) {
+        return Optional.ofNullable(members.get(diskId));
     }
 
     public SortedSet<DiskId> removed() {
@@ -121,14 +121,14 @@ public final class RingState {
     }
 
     /** Returns the other stores that own or join a partition which this store owns or joins. */
-    public Set<DiskId> neighboursOf(DiskId store) {
+    public Set<DiskId> neighboursOf(DiskId diskId) {
         Set<DiskId> neighbours = new TreeSet<>();
         for (Placement placement : placements) {
-            if (placement.writers().contains(store)) {
+            if (placement.writers().contains(diskId)) {
                 neighbours.addAll(placement.writers());
             }
         }
-        neighbours.remove(store);
+        neighbours.remove(diskId);
         return neighbours;
     }
 

@@ -52,7 +52,7 @@ public final class RingStateCodec {
         out.number(Integer.numberOfTrailingZeros(ring.partitions()));
         Map<DiskId, Integer> numbers = writeMembers(ring, out);
         out.number(ring.removed().size());
-        ring.removed().forEach(out::store);
+        ring.removed().forEach(out::diskId);
         for (Placement placement : ring.placements()) {
             for (DiskId owner : placement.owners()) {
                 out.number(numberOf(owner, numbers));
@@ -71,7 +71,7 @@ public final class RingStateCodec {
         out.number(ring.members().size());
         for (Member member : ring.members().values()) {
             numbers.put(member.id(), numbers.size());
-            out.store(member.id());
+            out.diskId(member.id());
             out.text(member.name());
             Integer zone = zones.putIfAbsent(member.zone(), zones.size() + 1);
             out.number(zone == null ? 0 : zone);
@@ -107,10 +107,10 @@ public final class RingStateCodec {
         }
     }
 
-    private static int numberOf(DiskId store, Map<DiskId, Integer> numbers) {
-        Integer number = numbers.get(store);
+    private static int numberOf(DiskId diskId, Map<DiskId, Integer> numbers) {
+        Integer number = numbers.get(diskId);
         if (number == null) {
-            throw new IllegalStateException("no member of the ring: " + store);
+            throw new IllegalStateException("no member of the ring: " + diskId);
         }
         return number;
     }
@@ -145,11 +145,11 @@ public final class RingStateCodec {
         in.requireLeft((long) partitions * (factor + 1L), "partitions");
         List<List<DiskId>> owners = new ArrayList<>(partitions);
         for (int p = 0; p < partitions; p++) {
-            DiskId[] stores = new DiskId[factor];
+            DiskId[] disks = new DiskId[factor];
             for (int i = 0; i < factor; i++) {
-                stores[i] = members.get(in.below(members.size(), "owner")).id();
+                disks[i] = members.get(in.below(members.size(), "owner")).id();
             }
-            owners.add(List.of(stores));
+            owners.add(List.of(disks));
         }
         List<Placement> placements = new ArrayList<>(partitions);
         for (int p = 0; p < partitions; p++) {
@@ -166,7 +166,7 @@ public final class RingStateCodec {
         List<String> zones = new ArrayList<>();
         Set<String> distinct = new HashSet<>();
         for (int i = 0; i < count; i++) {
-            DiskId id = in.store();
+            DiskId id = in.diskId();
             if (i > 0 && members.get(i - 1).id().compareTo(id) >= 0) {
                 throw new RingFormatException("members out of order at " + id);
             }
@@ -192,11 +192,11 @@ public final class RingStateCodec {
         int count = in.count(16, "removed disk IDs");
         TreeSet<DiskId> removed = new TreeSet<>();
         for (int i = 0; i < count; i++) {
-            DiskId store = in.store();
-            if (!removed.isEmpty() && removed.last().compareTo(store) >= 0) {
-                throw new RingFormatException("removed disk IDs out of order at " + store);
+            DiskId diskId = in.diskId();
+            if (!removed.isEmpty() && removed.last().compareTo(diskId) >= 0) {
+                throw new RingFormatException("removed disk IDs out of order at " + diskId);
             }
-            removed.add(store);
+            removed.add(diskId);
         }
         return removed;
     }

@@ -14,7 +14,7 @@ import java.util.NoSuchElementException;
 final class RingWalk {
     private final int partitions;
     private final int factor;
-    private final DiskId[] stores; // in the order of their ids
+    private final DiskId[] disks; // in the order of their ids
     private final Map<DiskId, Integer> numbers;
     private final int[] readers; // of partition p: from p * factor on
     private final BitSet active = new BitSet(); // may be a fallback
@@ -24,10 +24,10 @@ final class RingWalk {
     RingWalk(RingState ring) {
         partitions = ring.partitions();
         factor = ring.factor();
-        stores = ring.members().keySet().toArray(DiskId[]::new);
-        numbers = new HashMap<>(stores.length * 2);
-        for (int i = 0; i < stores.length; i++) {
-            numbers.put(stores[i], i);
+        disks = ring.members().keySet().toArray(DiskId[]::new);
+        numbers = new HashMap<>(disks.length * 2);
+        for (int i = 0; i < disks.length; i++) {
+            numbers.put(disks[i], i);
         }
         for (Member member : ring.members().values()) {
             if (!ring.removed().contains(member.id())) {
@@ -39,7 +39,7 @@ final class RingWalk {
             }
         }
         readers = new int[partitions * factor];
-        BitSet met = new BitSet(stores.length);
+        BitSet met = new BitSet(disks.length);
         for (int p = 0; p < partitions; p++) {
             List<DiskId> owners = ring.placement(p).readers();
             for (int i = 0; i < factor; i++) {
@@ -52,10 +52,10 @@ final class RingWalk {
         activeReaders = met.cardinality();
     }
 
-    private int number(DiskId store) {
-        Integer number = numbers.get(store);
+    private int number(DiskId diskId) {
+        Integer number = numbers.get(diskId);
         if (number == null) {
-            throw new IllegalStateException("no member of the ring: " + store);
+            throw new IllegalStateException("no member of the ring: " + diskId);
         }
         return number;
     }
@@ -111,7 +111,7 @@ final class RingWalk {
 
         private DiskId take(BitSet from, int number) {
             from.clear(number);
-            return stores[number];
+            return disks[number];
         }
     }
 }

@@ -40,7 +40,7 @@ final class RingWriter {
         length += utf8.length;
     }
 
-    void store(DiskId value) {
+    void diskId(DiskId value) {
         fixed(value.high());
         fixed(value.low());
     }

@@ -97,7 +97,7 @@ class PreferenceListTest {
         List<DiskId> listed = listed(ring, 77);
 
         assertThat(listed).hasSize(10_000).doesNotHaveDuplicates();
-        assertThat(listed.subList(9_000, 10_000)).isSorted().allMatch(store -> store.low() >= 9_000);
+        assertThat(listed.subList(9_000, 10_000)).isSorted().allMatch(diskId -> diskId.low() >= 9_000);
     }
 
     @Test

@@ -189,18 +189,19 @@ public final class LocalCluster {
                         nodes.identity().portsOf(node).adminUrl())
                 .isPresent());
         change.start();
-        nodes.awaitEach("become ready", this::isReadyOrInDoubt);
+        nodes.awaitEach("become ready", this::isReadyOrQuarantined);
     }
 
     /** A node in doubt waits for a person's decision, which needs the other nodes and the supervisor. */
-    private boolean isReadyOrInDoubt(String node) {
+    private boolean isReadyOrQuarantined(String node) {
         String admin = nodes.identity().portsOf(node).adminUrl();
         if (NodeAdmin.isReady(admin)) {
             return true;
         }
-        Optional<String> doubt = NodeAdmin.inDoubt(admin);
-        doubt.ifPresent(why -> progress.accept(node + " is quarantined (in doubt) and serves no requests: " + why));
-        return doubt.isPresent();
+        Optional<String> quarantine = NodeAdmin.quarantine(admin);
+        quarantine.ifPresent(
+                why -> progress.accept(node + " is quarantined (in doubt) and serves no requests: " + why));
+        return quarantine.isPresent();
     }
 
     /** Reads {@code cluster.json}. */

@@ -20,7 +20,7 @@ import java.util.Set;
  * left. A new authority signs new certificates for all nodes.
  */
 final class LocalTls {
-    private static final Duration LEAF_LIFE = Duration.ofDays(365);
+    private static final Duration LEAF_VALIDITY = Duration.ofDays(365);
 
     private final Path directory;
     private final String store;
@@ -95,7 +95,7 @@ final class LocalTls {
     private void leaf(Authority by, String file, String commonName, List<AlternativeName> names, Purpose purpose)
             throws Failure {
         if (by.isNew() || read(file).filter(this::isGood).isEmpty()) {
-            write(file, by.authority().issue(commonName, names, purpose, LEAF_LIFE, now));
+            write(file, by.authority().issue(commonName, names, purpose, LEAF_VALIDITY, now));
         }
     }
 

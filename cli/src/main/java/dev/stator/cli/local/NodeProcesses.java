@@ -239,10 +239,10 @@ final class NodeProcesses {
             if (!supervisor.isRunning(node)) {
                 throw new Failure(node + " was stopped before it served");
             }
-            Optional<String> doubt = NodeAdmin.inDoubt(admin);
-            if (doubt.isPresent()) {
+            Optional<String> quarantine = NodeAdmin.quarantine(admin);
+            if (quarantine.isPresent()) {
                 throw new Failure(node + " is running, but is quarantined (in doubt) and serves no requests: "
-                        + doubt.get() + ". docs/OPERATIONS.md says what to do");
+                        + quarantine.get() + ". docs/OPERATIONS.md says what to do");
             }
             if (supervisor.deaths(node) > DEATHS_MAX) {
                 throw new Failure(node + " exited before it was ready" + lastLogLine(node));

@@ -51,7 +51,7 @@ final class RingDriver {
     private Set<String> answering = Set.of();
 
     /** The {@code /status} of a running node. */
-    private record Observation(DiskId store, long epoch, Optional<DiskReport> report) {}
+    private record Observation(DiskId diskId, long epoch, Optional<DiskReport> report) {}
 
     RingDriver(RingFile file, RingPublisher publisher) {
         this.file = file;
@@ -75,15 +75,15 @@ final class RingDriver {
             return first(store, identity, observed);
         }
         RingState ring = present.get();
-        Map<String, DiskId> stores = new HashMap<>();
-        observed.forEach((node, what) -> stores.put(node, what.store()));
-        Target target = new Target(nodes(store, identity, observed), Set.of(), givenUp.in(ring, stores));
+        Map<String, DiskId> disks = new HashMap<>();
+        observed.forEach((node, what) -> disks.put(node, what.diskId()));
+        Target target = new Target(nodes(store, identity, observed), Set.of(), givenUp.in(ring, disks));
         Map<DiskId, DiskReport> reports = new HashMap<>();
-        observed.values().forEach(node -> node.report().ifPresent(report -> reports.put(node.store(), report)));
+        observed.values().forEach(node -> node.report().ifPresent(report -> reports.put(node.diskId(), report)));
         Replication replication = store.getSpec().replication();
         Limits limits = new Limits(replication.readQuorum(), replication.writeQuorum());
         Instant monotonic = Instant.EPOCH.plusNanos(System.nanoTime());
-        RingChange change = RingChange.next(ring, target, reports, silent.of(ring, stores.values(), monotonic), limits);
+        RingChange change = RingChange.next(ring, target, reports, silent.of(ring, disks.values(), monotonic), limits);
         if (change instanceof RingChange.Publish publish) {
             file.write(publish.ring());
             publish(publish.ring(), identity, observed);
@@ -107,7 +107,7 @@ final class RingDriver {
                 return ChangeState.waiting(progress, "waiting for " + node.name() + " to report its disk ID", false);
             }
             Target.Disk disk = node.disk().get();
-            members.add(Member.joining(disk.store(), node.name(), disk.zone(), node.weight(), disk.endpoint()));
+            members.add(Member.joining(disk.diskId(), node.name(), disk.zone(), node.weight(), disk.endpoint()));
         }
         RingState ring = PlacementPlanner.firstRing(identity.clusterId(), members, factor, partitions);
         file.write(ring);
@@ -121,11 +121,11 @@ final class RingDriver {
         for (String node : nodes) {
             Optional<JsonNode> status = NodeAdmin.status(identity.portsOf(node).adminUrl());
             if (status.isPresent() && status.get().path("storeId").isTextual()) {
-                DiskId store = DiskId.parse(status.get().path("storeId").asText());
+                DiskId diskId = DiskId.parse(status.get().path("storeId").asText());
                 observed.put(
                         node,
                         new Observation(
-                                store, status.get().path("epoch").asLong(), NodeAdmin.storeReport(status.get())));
+                                diskId, status.get().path("epoch").asLong(), NodeAdmin.diskReport(status.get())));
             }
         }
         answering = Set.copyOf(observed.keySet());
@@ -142,7 +142,7 @@ final class RingDriver {
         for (NodeSlot slot : store.nodes()) {
             Optional<Target.Disk> disk = Optional.ofNullable(observed.get(slot.name()))
                     .map(what -> new Target.Disk(
-                            what.store(),
+                            what.diskId(),
                             slot.name(), // each process is a failure domain of its own
                             endpoint(identity, slot.name())));
             nodes.add(new Target.Node(slot.name(), slot.capacityWeight(), disk));
@@ -161,9 +161,9 @@ final class RingDriver {
      */
     private void publish(RingState ring, Identity identity, Map<String, Observation> observed) {
         for (Map.Entry<String, Observation> node : observed.entrySet()) {
-            Optional<Member> member = ring.member(node.getValue().store());
+            Optional<Member> member = ring.member(node.getValue().diskId());
             if (member.isEmpty()
-                    || ring.removed().contains(node.getValue().store())
+                    || ring.removed().contains(node.getValue().diskId())
                     || node.getValue().epoch() >= ring.epoch().number()) {
                 continue;
             }

@@ -161,7 +161,7 @@ class LocalLinksTest {
     }
 
     @Test
-    void newStoreReplacesTheLostOneOfItsName() throws Failure, IOException {
+    void newDiskReplacesTheLostOneOfItsName() throws Failure, IOException {
         link("eu", "us");
         Files.move(directory("us").root(), directory("lost").root());
 

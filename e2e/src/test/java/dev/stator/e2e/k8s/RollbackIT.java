@@ -16,7 +16,7 @@ class RollbackIT {
     private static final int KEYS = 5;
 
     @Test
-    void nodeInDoubtIsReportedAndServesAgainAfterAHumanAcceptsTheLoss(Installation installed) {
+    void nodeInQuarantineIsReportedAndServesAgainAfterAHumanAcceptsTheLoss(Installation installed) {
         Store cart = installed.cart();
         Kubectl kubectl = installed.shop();
         String pod = cart.pods().get(1);
@@ -38,7 +38,7 @@ class RollbackIT {
         assertThat(cart.isReady(pod)).isFalse();
         assertThat(hasEvent(kubectl, "StoreInDoubt", pod + " is quarantined")).isTrue();
         putAll(cart, "second");
-        String inDoubt = cart.life(pod); // the container may have started more than once
+        String quarantine = cart.life(pod); // the container may have started more than once
 
         annotate(kubectl, pod);
         Awaitility.await("readiness of the node")
@@ -50,7 +50,7 @@ class RollbackIT {
         assertThat(hasEvent(kubectl, "RollbackAccepted", pod)).isTrue();
         assertThat(cart.life(pod))
                 .as("one more restart; the log before it: %s", kubectl.run("logs", pod, "--previous", "--tail=8"))
-                .isEqualTo(Store.later(inDoubt, 1));
+                .isEqualTo(Store.later(quarantine, 1));
         assertThat(kubectl.run("exec", pod, "--", "ls", "/data"))
                 .contains("synced")
                 .doesNotContain("accept-rollback");

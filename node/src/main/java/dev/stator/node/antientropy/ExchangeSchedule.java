@@ -65,7 +65,7 @@ final class ExchangeSchedule {
         countApart(next);
         boolean isNoneBack = before != null
                 && before.exceptions().keySet().stream()
-                        .noneMatch(store -> !before.isReachable(store) && next.isReachable(store));
+                        .noneMatch(diskId -> !before.isReachable(diskId) && next.isReachable(diskId));
         if (!isNewRing && isNoneBack) {
             return;
         }
@@ -107,9 +107,9 @@ final class ExchangeSchedule {
 
     private static List<DiskId> peers(ClusterView view, int partition) {
         List<DiskId> peers = new ArrayList<>();
-        for (DiskId store : view.ring().placement(partition).readers()) {
-            if (!store.equals(view.self()) && view.isReachable(store)) {
-                peers.add(store);
+        for (DiskId diskId : view.ring().placement(partition).readers()) {
+            if (!diskId.equals(view.self()) && view.isReachable(diskId)) {
+                peers.add(diskId);
             }
         }
         return peers;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardDecision {
     /** @param asFallback whether it is to coordinate without being an owner */
-    record Target(DiskId store, boolean asFallback) {}
+    record Target(DiskId diskId, boolean asFallback) {}
 
     sealed interface Step {
         /**

@@ -118,12 +118,12 @@ final class ForwardOperation {
         Placement placement = route.placement();
         List<Target> willing = new ArrayList<>(FALLBACKS_FIRST);
         List<Target> others = new ArrayList<>(0);
-        for (DiskId store : PreferenceList.of(view.ring(), write.key()).fallbacks()) {
-            boolean isUsable = write.isDelete() ? view.isUsableForDeletes(store) : view.isUsable(store);
-            if (isUsable && view.isReachable(store) && !placement.writers().contains(store)) {
-                List<Target> list = write.isDelete() || view.coordinatesPuts(store) ? willing : others;
+        for (DiskId diskId : PreferenceList.of(view.ring(), write.key()).fallbacks()) {
+            boolean isUsable = write.isDelete() ? view.isUsableForDeletes(diskId) : view.isUsable(diskId);
+            if (isUsable && view.isReachable(diskId) && !placement.writers().contains(diskId)) {
+                List<Target> list = write.isDelete() || view.coordinatesPuts(diskId) ? willing : others;
                 if (list.size() < countMax) {
-                    list.add(new Target(store, true));
+                    list.add(new Target(diskId, true));
                 }
                 if (willing.size() == countMax) {
                     break;
@@ -133,9 +133,9 @@ final class ForwardOperation {
         targets.addAll(willing);
         targets.addAll(others);
         if (targets.isEmpty() && placement.move().isPresent()) { // the node of the move that reads do not ask
-            for (DiskId store : placement.writers()) {
-                if (!placement.readers().contains(store) && view.isReachable(store) && view.isUsable(store)) {
-                    targets.add(new Target(store, true));
+            for (DiskId diskId : placement.writers()) {
+                if (!placement.readers().contains(diskId) && view.isReachable(diskId) && view.isUsable(diskId)) {
+                    targets.add(new Target(diskId, true));
                 }
             }
         }
@@ -176,15 +176,15 @@ final class ForwardOperation {
             return;
         }
         int startByMillis = step.isSecond() || step.isLast() ? remaining() : context.remainingMillis(silentAt);
-        if (to.store().equals(context.self())) {
+        if (to.diskId().equals(context.self())) {
             coordinateHere(step, startByMillis);
             return;
         }
-        RequestId id = context.calls.open(to.store(), this::replied);
+        RequestId id = context.calls.open(to.diskId(), this::replied);
         asked.put(id, to);
         context.forwardedFor.put(id, client);
         context.network.send(
-                to.store(),
+                to.diskId(),
                 new Request.Forward(
                         id,
                         context.route(write.key()).fence().epoch(),

@@ -11,14 +11,14 @@ import java.util.OptionalLong;
 /** The node that has forwarded a write, as the coordinator sees it: it waits as long as its client does. One loop. */
 final class Forwarder implements Requester {
     private final OperationContext context;
-    private final DiskId store;
+    private final DiskId diskId;
     private final Request.Forward forward;
     private Clock.Ticks seen;
     private boolean hasGivenUp;
 
-    Forwarder(OperationContext context, DiskId store, Request.Forward forward, Clock.Ticks arrived) {
+    Forwarder(OperationContext context, DiskId diskId, Request.Forward forward, Clock.Ticks arrived) {
         this.context = context;
-        this.store = store;
+        this.diskId = diskId;
         this.forward = forward;
         this.seen = arrived.plusMillis(-forward.waitedMillis());
     }
@@ -28,7 +28,8 @@ final class Forwarder implements Requester {
     public OptionalLong unseenMillis() {
         return hasGivenUp
                 ? OptionalLong.empty()
-                : OptionalLong.of(seen.millisUntil(context.clock.monotonic()) - context.network.roundTripMillis(store));
+                : OptionalLong.of(
+                        seen.millisUntil(context.clock.monotonic()) - context.network.roundTripMillis(diskId));
     }
 
     @Override
@@ -36,7 +37,7 @@ final class Forwarder implements Requester {
         Clock.Ticks asked = context.clock.monotonic();
         int timeout = forward.timeoutMillis();
         RequestId id = context.calls.open(
-                store,
+                diskId,
                 timeout,
                 answer -> answer.ifPresent(reply -> {
                     seen = asked;
@@ -45,6 +46,6 @@ final class Forwarder implements Requester {
                             reply instanceof Reply.Refused refused && refused.reason() != Reply.Reason.UNKNOWN_REQUEST;
                     then.run();
                 }));
-        context.network.send(store, new Request.Confirm(id, forward.epoch(), forward.key(), timeout, forward.id()));
+        context.network.send(diskId, new Request.Confirm(id, forward.epoch(), forward.key(), timeout, forward.id()));
     }
 }

@@ -132,11 +132,11 @@ final class OperationContext {
      * The target may be this node itself: during its own move it keeps a key as an owner of one set, and as a hint for
      * the other.
      */
-    void send(DiskId store, Request.ToReplica request) {
-        if (store.equals(self())) {
-            ownReplica.accept(request, reply -> calls.reply(store, reply));
+    void send(DiskId diskId, Request.ToReplica request) {
+        if (diskId.equals(self())) {
+            ownReplica.accept(request, reply -> calls.reply(diskId, reply));
         } else {
-            network.send(store, request);
+            network.send(diskId, request);
         }
     }
 
@@ -178,17 +178,17 @@ final class OperationContext {
         if (!settings.isSloppy()) {
             return Collections.emptyIterator();
         }
-        Predicate<DiskId> isFallback = store -> view.isReachable(store)
-                && isUsable.test(store)
-                && !placement.writers().contains(store);
+        Predicate<DiskId> isFallback = diskId -> view.isReachable(diskId)
+                && isUsable.test(diskId)
+                && !placement.writers().contains(diskId);
         Predicate<DiskId> hasRoom = view::hasAmpleRoom;
         Stream<DiskId> fallbacks = Stream.concat(
                 preferred(view, key).filter(hasRoom.and(isFallback)),
                 preferred(view, key).filter(hasRoom.negate().and(isFallback)));
         if (placement.move().isPresent()) {
             Placement.Move move = placement.move().get();
-            Stream<DiskId> moving =
-                    Stream.of(move.to(), move.from()).filter(store -> view.isReachable(store) && isUsable.test(store));
+            Stream<DiskId> moving = Stream.of(move.to(), move.from())
+                    .filter(diskId -> view.isReachable(diskId) && isUsable.test(diskId));
             return Stream.concat(fallbacks, moving).iterator();
         }
         return fallbacks.iterator();
@@ -238,10 +238,10 @@ final class OperationContext {
         return usable;
     }
 
-    private static int count(List<DiskId> stores, Predicate<DiskId> isUsable) {
+    private static int count(List<DiskId> disks, Predicate<DiskId> isUsable) {
         int count = 0;
-        for (DiskId store : stores) {
-            count += isUsable.test(store) ? 1 : 0;
+        for (DiskId diskId : disks) {
+            count += isUsable.test(diskId) ? 1 : 0;
         }
         return count;
     }

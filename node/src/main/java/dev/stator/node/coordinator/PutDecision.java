@@ -45,20 +45,20 @@ final class PutDecision {
     }
 
     /** Repeated acknowledgements of one node count once. */
-    void add(DiskId store) {
-        kept.add(store);
+    void add(DiskId diskId) {
+        kept.add(diskId);
     }
 
-    void addHint(DiskId store) {
-        hinted.add(store);
+    void addHint(DiskId diskId) {
+        hinted.add(diskId);
     }
 
-    boolean hasKept(DiskId store) {
-        return kept.contains(store);
+    boolean hasKept(DiskId diskId) {
+        return kept.contains(diskId);
     }
 
-    boolean keepsHint(DiskId store) {
-        return hinted.contains(store);
+    boolean keepsHint(DiskId diskId) {
+        return hinted.contains(diskId);
     }
 
     boolean isEnough(boolean withHints) {
@@ -69,8 +69,8 @@ final class PutDecision {
 
     private int hintsFor(List<DiskId> set) {
         int count = 0;
-        for (DiskId store : hinted) {
-            count += set.contains(store) ? 0 : 1;
+        for (DiskId diskId : hinted) {
+            count += set.contains(diskId) ? 0 : 1;
         }
         return count;
     }
@@ -90,8 +90,8 @@ final class PutDecision {
 
     private int count(List<DiskId> set) {
         int count = 0;
-        for (DiskId store : set) {
-            count += kept.contains(store) ? 1 : 0;
+        for (DiskId diskId : set) {
+            count += kept.contains(diskId) ? 1 : 0;
         }
         return count;
     }

@@ -149,10 +149,10 @@ final class ReplicaWrites {
         return count;
     }
 
-    private boolean canKeep(DiskId store) {
+    private boolean canKeep(DiskId diskId) {
         ClusterView view = route.view();
-        return view.isReachable(store)
-                && (state.values().isEmpty() ? view.isUsableForDeletes(store) : view.isUsable(store));
+        return view.isReachable(diskId)
+                && (state.values().isEmpty() ? view.isUsableForDeletes(diskId) : view.isUsable(diskId));
     }
 
     int acks() {
@@ -163,11 +163,11 @@ final class ReplicaWrites {
         if (isStopped) {
             return;
         }
-        for (DiskId store : route.placement().writers()) {
-            if (!isWrittenHere(store) && !decision.hasKept(store)) {
-                send(store, toSend);
-                if (!canKeep(store)) {
-                    askToStandIn(store);
+        for (DiskId diskId : route.placement().writers()) {
+            if (!isWrittenHere(diskId) && !decision.hasKept(diskId)) {
+                send(diskId, toSend);
+                if (!canKeep(diskId)) {
+                    askToStandIn(diskId);
                 }
             }
         }
@@ -186,13 +186,13 @@ final class ReplicaWrites {
         timer = context.timers.after(Math.max(0, Math.min(millis, untilDeadline)), this::tick);
     }
 
-    private void send(DiskId store, KeyState toSend) {
-        Calls.Ask ask = store.equals(context.self()) ? null : Calls.Ask.WRITE;
-        RequestId id = context.calls.open(store, ask, reply -> replied(store, reply));
-        sent.put(id, store);
+    private void send(DiskId diskId, KeyState toSend) {
+        Calls.Ask ask = diskId.equals(context.self()) ? null : Calls.Ask.WRITE;
+        RequestId id = context.calls.open(diskId, ask, reply -> replied(diskId, reply));
+        sent.put(id, diskId);
         boolean isHandoff = !route.readers().contains(context.self());
         int timeout = context.remainingMillis(deadline);
-        context.send(store, new Request.Write(id, route.fence(), key, timeout, toSend, isHandoff));
+        context.send(diskId, new Request.Write(id, route.fence(), key, timeout, toSend, isHandoff));
     }
 
     private void askToStandIn(DiskId owner) {
@@ -218,8 +218,8 @@ final class ReplicaWrites {
     }
 
     /** Has this node written the state as the owner {@code store}? */
-    private boolean isWrittenHere(DiskId store) {
-        return here == context.records && store.equals(context.self());
+    private boolean isWrittenHere(DiskId diskId) {
+        return here == context.records && diskId.equals(context.self());
     }
 
     private void replied(DiskId from, Reply reply) {
@@ -262,8 +262,8 @@ final class ReplicaWrites {
         return reply.isStale();
     }
 
-    private void add(DiskId store) {
-        decision.add(store);
+    private void add(DiskId diskId) {
+        decision.add(diskId);
         endIfEnough();
     }
 
@@ -287,20 +287,20 @@ final class ReplicaWrites {
             stage = Stage.HINTS_COUNT;
             wakeAfter(resendMillis());
             endIfEnough();
-            for (DiskId store : route.placement().writers()) {
-                if (stage != Stage.ENDED && !isWrittenHere(store) && !decision.hasKept(store)) {
-                    askToStandIn(store);
+            for (DiskId diskId : route.placement().writers()) {
+                if (stage != Stage.ENDED && !isWrittenHere(diskId) && !decision.hasKept(diskId)) {
+                    askToStandIn(diskId);
                 }
             }
             return;
         }
         forgetSent();
         standIns.retry();
-        for (DiskId store : route.placement().writers()) {
-            if (!isWrittenHere(store) && !decision.hasKept(store) && !isStoodInFor(store)) {
-                standIns.failed(store);
-                if (canKeep(store)) { // otherwise sendAll asks
-                    askToStandIn(store);
+        for (DiskId diskId : route.placement().writers()) {
+            if (!isWrittenHere(diskId) && !decision.hasKept(diskId) && !isStoodInFor(diskId)) {
+                standIns.failed(diskId);
+                if (canKeep(diskId)) { // otherwise sendAll asks
+                    askToStandIn(diskId);
                 }
             }
         }

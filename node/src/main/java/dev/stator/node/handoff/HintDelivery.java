@@ -29,9 +29,9 @@ final class HintDelivery {
     }
 
     /** @return whether all owners hold it now */
-    boolean kept(DiskId store) {
-        missing.remove(store);
-        kept.add(store);
+    boolean kept(DiskId diskId) {
+        missing.remove(diskId);
+        kept.add(diskId);
         return missing.isEmpty();
     }
 

@@ -66,18 +66,18 @@ final class HintSearch {
     private static List<DiskId> fallbacks(ClusterView view, int partition) {
         List<DiskId> fallbacks = new ArrayList<>();
         int withRoom = 0;
-        for (DiskId store : PreferenceList.of(view.ring(), partition).fallbacks()) {
-            if (fallbacks.size() < FALLBACKS_MAX || view.hasAmpleRoom(store)) {
-                fallbacks.add(store);
+        for (DiskId diskId : PreferenceList.of(view.ring(), partition).fallbacks()) {
+            if (fallbacks.size() < FALLBACKS_MAX || view.hasAmpleRoom(diskId)) {
+                fallbacks.add(diskId);
             }
-            if (view.hasAmpleRoom(store) && ++withRoom == FALLBACKS_MAX) {
+            if (view.hasAmpleRoom(diskId) && ++withRoom == FALLBACKS_MAX) {
                 break;
             }
         }
         view.ring().placement(partition).move().ifPresent(move -> {
-            for (DiskId store : List.of(move.from(), move.to())) {
-                if (!fallbacks.contains(store) && !view.ring().removed().contains(store)) {
-                    fallbacks.add(store);
+            for (DiskId diskId : List.of(move.from(), move.to())) {
+                if (!fallbacks.contains(diskId) && !view.ring().removed().contains(diskId)) {
+                    fallbacks.add(diskId);
                 }
             }
         });
@@ -85,9 +85,9 @@ final class HintSearch {
     }
 
     void start(long waitMillis, Function<RequestId, Message> question) {
-        for (DiskId store : fallbacks) {
-            if (view.isReachable(store)) {
-                awaited.put(context.calls().open(store, reply -> replied(store, reply)), store);
+        for (DiskId diskId : fallbacks) {
+            if (view.isReachable(diskId)) {
+                awaited.put(context.calls().open(diskId, reply -> replied(diskId, reply)), diskId);
             }
         }
         long patience = Math.min(PATIENCE_MILLIS, waitMillis);
@@ -96,12 +96,12 @@ final class HintSearch {
             timer = context.timers().after(waitMillis - patience, this::end);
             endIfEnough();
         });
-        new LinkedHashMap<>(awaited).forEach((id, store) -> { // this node may answer inside the call
-            if (store.equals(view.self())) {
+        new LinkedHashMap<>(awaited).forEach((id, diskId) -> { // this node may answer inside the call
+            if (diskId.equals(view.self())) {
                 context.ownShard()
-                        .accept(question.apply(id), reply -> context.calls().reply(store, reply));
+                        .accept(question.apply(id), reply -> context.calls().reply(diskId, reply));
             } else {
-                context.network().send(store, question.apply(id));
+                context.network().send(diskId, question.apply(id));
             }
         });
         endIfEnough();
@@ -126,8 +126,9 @@ final class HintSearch {
     }
 
     private HintAnswers answers() {
-        List<DiskId> silent =
-                fallbacks.stream().filter(store -> !replies.containsKey(store)).toList();
+        List<DiskId> silent = fallbacks.stream()
+                .filter(diskId -> !replies.containsKey(diskId))
+                .toList();
         return new HintAnswers(replies, silent, witnesses, context.overlap());
     }
 

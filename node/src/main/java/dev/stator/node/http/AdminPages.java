@@ -120,13 +120,13 @@ final class AdminPages implements Resources {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("name", now.name());
         body.put("version", version);
-        body.put("storeId", now.storeId().toString());
+        body.put("storeId", now.diskId().toString());
         body.put("clusterId", now.clusterId());
         body.put("incarnation", String.format("%016x", now.incarnation()));
         body.put("ready", now.isReady());
-        now.inDoubt().ifPresent(doubt -> {
-            body.put("inDoubt", doubt.reason());
-            body.put("inDoubtAdvice", doubt.advice());
+        now.quarantine().ifPresent(quarantine -> {
+            body.put("inDoubt", quarantine.reason());
+            body.put("inDoubtAdvice", quarantine.advice());
         });
         body.put("epoch", now.ring().map(ring -> ring.epoch().number()).orElse(0L));
         body.put("ringHash", now.ring().map(ring -> ring.hash().toString()).orElse(""));
@@ -219,11 +219,11 @@ final class AdminPages implements Resources {
         List<Map<String, Object>> members =
                 now.view().map(RingResource::members).orElse(List.of());
         Map<String, MemberSeen> seen = new HashMap<>();
-        now.members().forEach(member -> seen.put(member.record().store().toString(), member));
+        now.members().forEach(member -> seen.put(member.record().diskId().toString(), member));
         for (Map<String, Object> member : members) {
             MemberSeen gossip = seen.get(String.valueOf(member.get("storeId")));
             if (gossip != null && gossip.record().isHeard()) {
-                member.put("life", gossip.record().life().counter());
+                member.put("life", gossip.record().generation().counter());
                 member.put("heardEpoch", gossip.record().ring().epoch());
                 gossip.sinceMillis()
                         .ifPresent(millis ->

@@ -137,8 +137,8 @@ final class ConsolePages {
         return body;
     }
 
-    private static String nameOf(RingState ring, DiskId store) {
-        return ring.member(store).map(Member::name).orElseGet(store::toString);
+    private static String nameOf(RingState ring, DiskId diskId) {
+        return ring.member(diskId).map(Member::name).orElseGet(diskId::toString);
     }
 
     /** Reads the key from its owners. An exception must not reach the kernel, which would end the node. */

@@ -114,13 +114,13 @@ final class RingResource {
         return body;
     }
 
-    private static Map<String, Object> located(ClusterView view, DiskId store) {
-        Member member = view.ring().member(store).orElseThrow();
+    private static Map<String, Object> located(ClusterView view, DiskId diskId) {
+        Member member = view.ring().member(diskId).orElseThrow();
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("name", member.name());
-        entry.put("storeId", store.toString());
+        entry.put("storeId", diskId.toString());
         entry.put("address", address(member.endpoint()));
-        entry.put("up", view.isReachable(store));
+        entry.put("up", view.isReachable(diskId));
         return entry;
     }
 

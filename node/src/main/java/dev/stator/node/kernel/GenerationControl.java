@@ -7,7 +7,7 @@ import dev.stator.ring.DiskId;
 /** Which lives nodes are in, as this node knows it. Sessions compare these (PROTOCOL §4). Any thread; never blocks. */
 public interface GenerationControl {
     /** What this node says to that one; up to a second old. */
-    SessionGenerations lives(DiskId other);
+    SessionGenerations generations(DiskId other);
 
     /** A peer knows a life of this node that is later than the present one. */
     void heardOfOwn(Generation later);

@@ -22,7 +22,7 @@ public record HintedFor(DiskId target, int hints, int bestEffort, long bytes, lo
         byPartition.forEach((partition, amount) -> {
             List<DiskId> writers = view.ring().placement(partition).writers();
             List<DiskId> targets = new ArrayList<>(
-                    writers.stream().filter(store -> !view.isReachable(store)).toList());
+                    writers.stream().filter(diskId -> !view.isReachable(diskId)).toList());
             if (targets.isEmpty()) {
                 targets.add(writers.get(0));
             }

@@ -11,5 +11,5 @@ public interface Inbox {
     void receive(DiskId from, Message message);
 
     /** A connection to that node works, or no longer works. This only steers routing. */
-    void reachable(DiskId store, boolean reachable);
+    void reachable(DiskId diskId, boolean reachable);
 }

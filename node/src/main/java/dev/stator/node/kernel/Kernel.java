@@ -78,18 +78,18 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         this.writeQuorum = config.settings().writeQuorum();
         this.clock = ports.clock();
         this.events = events;
-        this.links = new NodeLinks(this.seats, partitions, clock, this::isInDoubt);
+        this.links = new NodeLinks(this.seats, partitions, clock, this::isQuarantined);
         this.ringKeeper = new RingKeeper(self, config.settings(), ports, this::ringPublished);
         this.peerStatus =
                 new PeerStatus(self, membership, ports, ringKeeper, events, this::standingsChanged, this::cleared);
-        this.peerGate =
-                new PeerGate(ports, peerStatus.lives()::hasCompared, peerStatus.lives()::askToCompare, this::receive);
+        this.peerGate = new PeerGate(
+                ports, peerStatus.generations()::hasCompared, peerStatus.generations()::askToCompare, this::receive);
         this.sweepKeeper = new SweepKeeper(
                 peerStatus.membership(),
                 this.seats.size(),
                 config.lifetimes().sweepMillis(),
                 new NotedSweep(ports, this::adoptSweep, this::sweepChanged));
-        this.settling = new RingSettling(ports, this::syncShards, this::settled, this::isInDoubt);
+        this.settling = new RingSettling(ports, this::syncShards, this::settled, this::isQuarantined);
         this.permits = new TransferPermits(config.transfersMax());
         gatedNetwork.guardedBy(new GatedNetwork.Guard() {
             @Override
@@ -99,7 +99,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
             @Override
             public void untrusted(DiskId to, Message message) {
-                on(Kernel.this.seats.get(0), () -> peerGate.send(to, message, isInDoubt()));
+                on(Kernel.this.seats.get(0), () -> peerGate.send(to, message, isQuarantined()));
             }
         });
     }
@@ -193,7 +193,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     @Override
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {
         ShardOnLoop seat = seatOf(key);
-        if (isInDoubt()) {
+        if (isQuarantined()) {
             on(seat, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
         } else {
             on(seat, () -> seat.shard().get(key, timeoutMillis, then));
@@ -203,7 +203,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     @Override
     public void keys(KeysQuery query, int timeoutMillis, Consumer<KeysOutcome> then) {
         ShardOnLoop home = seatOf(query.from().partition());
-        if (isInDoubt()) {
+        if (isQuarantined()) {
             on(home, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
             return;
         }
@@ -217,7 +217,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     @Override
     public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
         ShardOnLoop seat = seatOf(write.key());
-        if (isInDoubt()) {
+        if (isQuarantined()) {
             on(seat, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
         } else {
             on(seat, () -> seat.shard().write(write, timeoutMillis, new RequesterOnLoop(client, seat.loop()), then));
@@ -264,8 +264,8 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
      * May messages about data be exchanged with that node (PROTOCOL rule 20)? Not while this node is in doubt, nor
      * before the other one has compared what it remembers of this one.
      */
-    private boolean isTrusted(DiskId store) {
-        return !isInDoubt() && peerStatus.lives().hasCompared(store);
+    private boolean isTrusted(DiskId diskId) {
+        return !isQuarantined() && peerStatus.generations().hasCompared(diskId);
     }
 
     /** The same for a message that has arrived. If it may not pass, {@link PeerGate} handles it. */
@@ -278,24 +278,24 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
             peerGate.receive(
                     from,
                     message,
-                    isInDoubt(),
+                    isQuarantined(),
                     now == null ? 0 : now.ring().epoch().number());
         });
         return false;
     }
 
-    private boolean isInDoubt() {
-        return peerStatus.rollbackGuard().isInDoubt();
+    private boolean isQuarantined() {
+        return peerStatus.rollbackGuard().isQuarantined();
     }
 
     /** Why this node is in doubt, if it is (PROTOCOL rule 20). Any thread. */
-    public Optional<String> inDoubt() {
+    public Optional<String> quarantine() {
         return peerStatus.rollbackGuard().reason();
     }
 
     /** Is this node not serving yet, because it first asks its peers about itself? Any thread. */
     public boolean isAsking() {
-        return !peerStatus.rollbackGuard().isCleared() && !isInDoubt();
+        return !peerStatus.rollbackGuard().isCleared() && !isQuarantined();
     }
 
     private void pullRingIfNewer(DiskId from, long epoch) {
@@ -306,8 +306,8 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     }
 
     @Override
-    public void reachable(DiskId store, boolean reachable) {
-        on(seats.get(0), () -> peerStatus.connected(store, reachable));
+    public void reachable(DiskId diskId, boolean reachable) {
+        on(seats.get(0), () -> peerStatus.connected(diskId, reachable));
     }
 
     /** Takes a measurement of the disk, about once a second (PROTOCOL §5). */
@@ -341,16 +341,16 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     }
 
     @Override
-    public Optional<Endpoint> endpointOf(DiskId store) {
-        Optional<Endpoint> told = peerStatus.movedTo(store);
+    public Optional<Endpoint> endpointOf(DiskId diskId) {
+        Optional<Endpoint> told = peerStatus.movedTo(diskId);
         return told.isPresent()
                 ? told
-                : ring().flatMap(known -> known.member(store)).map(Member::endpoint);
+                : ring().flatMap(known -> known.member(diskId)).map(Member::endpoint);
     }
 
     @Override
-    public SessionGenerations lives(DiskId other) {
-        return new SessionGenerations(peerStatus.ownLife(), peerStatus.lifeOf(other));
+    public SessionGenerations generations(DiskId other) {
+        return new SessionGenerations(peerStatus.ownGeneration(), peerStatus.generationOf(other));
     }
 
     @Override

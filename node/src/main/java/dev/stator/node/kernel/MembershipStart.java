@@ -9,13 +9,18 @@ import dev.stator.ring.Endpoint;
 /**
  * What gossip begins with.
  *
- * @param life the life that begins, whose counter is durable already
+ * @param generation the life that begins, whose counter is durable already
  * @param endpoint where others reach this node
  * @param disk what is known of the disk's past
  */
 public record MembershipStart(
-        Generation life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk, MembershipSettings settings) {
-    public static MembershipStart of(Generation life, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk) {
-        return new MembershipStart(life, endpoint, bootCounter, disk, MembershipSettings.DEFAULTS);
+        Generation generation,
+        Endpoint endpoint,
+        BootCounter bootCounter,
+        DiskHistory disk,
+        MembershipSettings settings) {
+    public static MembershipStart of(
+            Generation generation, Endpoint endpoint, BootCounter bootCounter, DiskHistory disk) {
+        return new MembershipStart(generation, endpoint, bootCounter, disk, MembershipSettings.DEFAULTS);
     }
 }

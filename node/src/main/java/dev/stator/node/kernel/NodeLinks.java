@@ -25,14 +25,14 @@ public final class NodeLinks implements LinkInbox {
     private final List<Kernel.ShardOnLoop> seats;
     private final int partitions;
     private final Clock clock;
-    private final BooleanSupplier isInDoubt;
+    private final BooleanSupplier isQuarantined;
     private volatile List<String> clusterIds = List.of();
 
-    NodeLinks(List<Kernel.ShardOnLoop> seats, int partitions, Clock clock, BooleanSupplier isInDoubt) {
+    NodeLinks(List<Kernel.ShardOnLoop> seats, int partitions, Clock clock, BooleanSupplier isQuarantined) {
         this.seats = seats;
         this.partitions = partitions;
         this.clock = clock;
-        this.isInDoubt = isInDoubt;
+        this.isQuarantined = isQuarantined;
     }
 
     /** Sets the linked stores. The first call precedes the kernel's start: a shard without links purges by itself. */
@@ -49,14 +49,14 @@ public final class NodeLinks implements LinkInbox {
 
     /** The links, up to a second ago. A link is left out until all shards have it. */
     public List<LinkSeen> seen() {
-        Map<String, List<LinkSeen>> byStore = new LinkedHashMap<>();
+        Map<String, List<LinkSeen>> byDiskId = new LinkedHashMap<>();
         for (Kernel.ShardOnLoop seat : seats) {
             for (LinkSeen link : seat.shard().links().seen()) {
-                byStore.computeIfAbsent(link.store().clusterId(), any -> new ArrayList<>())
+                byDiskId.computeIfAbsent(link.store().clusterId(), any -> new ArrayList<>())
                         .add(link);
             }
         }
-        return byStore.values().stream()
+        return byDiskId.values().stream()
                 .filter(shards -> shards.size() == seats.size())
                 .flatMap(shards -> shards.stream().reduce(LinkSeen::and).stream())
                 .toList();
@@ -65,7 +65,7 @@ public final class NodeLinks implements LinkInbox {
     @Override
     public void serve(String clusterId, LinkProfile other, LinkRequest request, Consumer<LinkReply> then) {
         int partition = request instanceof LinkRequest.OfPartition question ? question.partition() : 0;
-        if (isInDoubt.getAsBoolean()) {
+        if (isQuarantined.getAsBoolean()) {
             then.accept(new LinkReply.Failed("the other store's node is quarantined after a disk rollback"));
         } else if (partition >= partitions || !isOfPartition(request)) {
             then.accept(new LinkReply.Failed("the request does not fit " + partitions + " partitions"));
@@ -126,7 +126,7 @@ public final class NodeLinks implements LinkInbox {
             @Override
             public void ask(String clusterId, LinkProfile own, LinkRequest request, Consumer<LinkReply> then) {
                 Consumer<LinkReply> later = reply -> loop.execute(() -> then.accept(reply));
-                if (isInDoubt.getAsBoolean()) {
+                if (isQuarantined.getAsBoolean()) {
                     later.accept(new LinkReply.Failed("this node is quarantined after a disk rollback"));
                 } else {
                     network.ask(clusterId, own, request, later);

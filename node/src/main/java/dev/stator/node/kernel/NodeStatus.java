@@ -17,11 +17,11 @@ import java.util.Optional;
  * @param members what gossip says of each
  * @param report what the planner of ring changes asks for
  * @param partitionBytes about how many bytes an owned partition takes on this node
- * @param inDoubt why the node serves nothing, since its disk seems to have gone back in time (PROTOCOL rule 20)
+ * @param quarantine why the node serves nothing, since its disk seems to have gone back in time (PROTOCOL rule 20)
  */
 public record NodeStatus(
         String name,
-        DiskId storeId,
+        DiskId diskId,
         String clusterId,
         long incarnation,
         boolean isReady,
@@ -34,13 +34,13 @@ public record NodeStatus(
         DiskUse disk,
         long partitionBytes,
         List<LinkSeen> links,
-        Optional<Quarantine> inDoubt) {
+        Optional<Quarantine> quarantine) {
 
     /** @param advice what to do, by the state of the other owners */
     public record Quarantine(String reason, String advice) {}
 
     public DiskState diskState() {
-        return view.map(now -> now.disk(storeId)).orElse(DiskState.OK);
+        return view.map(now -> now.disk(diskId)).orElse(DiskState.OK);
     }
 
     public Optional<RingState> ring() {
@@ -49,7 +49,7 @@ public record NodeStatus(
 
     public int owned() {
         return ring().map(r -> (int) r.placements().stream()
-                        .filter(placement -> placement.owners().contains(storeId))
+                        .filter(placement -> placement.owners().contains(diskId))
                         .count())
                 .orElse(0);
     }

@@ -76,7 +76,7 @@ final class PeerStatus implements Membership.Listener {
         this.rollbackGuard = new RollbackGuard(ports, start.disk(), events, cleared);
         this.membership = new Membership(
                 new GossipContext(self, start.settings(), ports.clock(), ports.timers(), ports.randomness()),
-                start.life(),
+                start.generation(),
                 start.endpoint(),
                 ports.network(),
                 start.bootCounter(),
@@ -104,7 +104,7 @@ final class PeerStatus implements Membership.Listener {
         ring = next;
         exceptions
                 .keySet()
-                .removeIf(store -> !store.equals(self) && !next.members().containsKey(store));
+                .removeIf(diskId -> !diskId.equals(self) && !next.members().containsKey(diskId));
         slowBy.keySet().retainAll(next.members().keySet());
         Map<DiskId, Endpoint> kept = new HashMap<>(moved);
         kept.keySet().retainAll(next.members().keySet());
@@ -124,8 +124,8 @@ final class PeerStatus implements Membership.Listener {
         return rollbackGuard;
     }
 
-    void connected(DiskId store, boolean isConnected) {
-        membership.connected(store, isConnected);
+    void connected(DiskId diskId, boolean isConnected) {
+        membership.connected(diskId, isConnected);
     }
 
     void disk(DiskUse use) {
@@ -141,10 +141,10 @@ final class PeerStatus implements Membership.Listener {
         }
     }
 
-    void slow(int shard, DiskId store, boolean isSlow) {
-        Set<Integer> by = slowBy.computeIfAbsent(store, none -> new TreeSet<>());
+    void slow(int shard, DiskId diskId, boolean isSlow) {
+        Set<Integer> by = slowBy.computeIfAbsent(diskId, none -> new TreeSet<>());
         if (isSlow ? by.add(shard) : by.remove(shard)) {
-            membership.slow(store, !by.isEmpty());
+            membership.slow(diskId, !by.isEmpty());
         }
     }
 
@@ -165,32 +165,32 @@ final class PeerStatus implements Membership.Listener {
         return members;
     }
 
-    GenerationKeeper lives() {
-        return membership.lives();
+    GenerationKeeper generations() {
+        return membership.generations();
     }
 
     /** The life that this node says it is in; {@link Generation#UNKNOWN} before it has claimed one. Any thread. */
-    Generation ownLife() {
-        return isStarted ? lives().claimed() : Generation.UNKNOWN;
+    Generation ownGeneration() {
+        return isStarted ? generations().claimed() : Generation.UNKNOWN;
     }
 
     void heardOfOwn(Generation later) {
         if (isStarted) {
-            lives().hearOf(later);
+            generations().hearOf(later);
         }
     }
 
     /** The latest known life of a member, up to a second old; {@link Generation#UNKNOWN} without one. Any thread. */
-    Generation lifeOf(DiskId store) {
+    Generation generationOf(DiskId diskId) {
         List<MemberSeen> all = members; // ascending
         int least = 0;
         int most = all.size() - 1;
         while (least <= most) {
             int middle = (least + most) >>> 1;
             MemberRecord record = all.get(middle).record();
-            int order = record.store().compareTo(store);
+            int order = record.diskId().compareTo(diskId);
             if (order == 0) {
-                return record.life();
+                return record.generation();
             } else if (order < 0) {
                 least = middle + 1;
             } else {
@@ -201,17 +201,17 @@ final class PeerStatus implements Membership.Listener {
     }
 
     /** The address that a node reports, if it differs from the ring's. Any thread. */
-    Optional<Endpoint> movedTo(DiskId store) {
-        return Optional.ofNullable(moved.get(store));
+    Optional<Endpoint> movedTo(DiskId diskId) {
+        return Optional.ofNullable(moved.get(diskId));
     }
 
     @Override
     public void standingsChanged(Map<DiskId, Standing> standings) {
-        standings.forEach((store, standing) -> {
+        standings.forEach((diskId, standing) -> {
             if (standing.equals(Standing.GOOD)) {
-                exceptions.remove(store);
+                exceptions.remove(diskId);
             } else {
-                exceptions.put(store, standing);
+                exceptions.put(diskId, standing);
             }
         });
         changed.run();
@@ -224,16 +224,16 @@ final class PeerStatus implements Membership.Listener {
 
     @Override
     public void changed(MemberRecord before, MemberRecord now) {
-        observeAddress(now.store(), now.profile().endpoint());
+        observeAddress(now.diskId(), now.profile().endpoint());
         events.memberChanged(before, now);
     }
 
-    private void observeAddress(DiskId store, Endpoint told) {
+    private void observeAddress(DiskId diskId, Endpoint told) {
         Endpoint byRing =
-                ring == null ? null : ring.member(store).map(Member::endpoint).orElse(null);
-        if (!told.equals(byRing == null ? moved.get(store) : moved.getOrDefault(store, byRing))) {
+                ring == null ? null : ring.member(diskId).map(Member::endpoint).orElse(null);
+        if (!told.equals(byRing == null ? moved.get(diskId) : moved.getOrDefault(diskId, byRing))) {
             Map<DiskId, Endpoint> next = new HashMap<>(moved);
-            next.put(store, told);
+            next.put(diskId, told);
             moved = Map.copyOf(next);
         }
     }
@@ -253,7 +253,7 @@ final class PeerStatus implements Membership.Listener {
     }
 
     @Override
-    public void inDoubt(long heard, long atStart) {
+    public void quarantine(long heard, long atStart) {
         rollbackGuard.found(heard, atStart);
     }
 

@@ -14,7 +14,7 @@ public interface RingControl {
     Optional<RingState> ring();
 
     /** A member's address: as it reports itself, or else as in the ring. */
-    Optional<Endpoint> endpointOf(DiskId store);
+    Optional<Endpoint> endpointOf(DiskId diskId);
 
     /**
      * Adopts {@code ring} if it is of this cluster, has its N and Q, and is newer than the present one. {@code then}

@@ -37,7 +37,7 @@ final class RingSettling {
     private final Notes notes;
     private final BiConsumer<RingState, Runnable> shards;
     private final Consumer<RingState> settled;
-    private final BooleanSupplier isInDoubt;
+    private final BooleanSupplier isQuarantined;
     private final List<Waiting> waiting = new ArrayList<>();
     private long begun;
     private volatile @Nullable RingState ring;
@@ -50,18 +50,18 @@ final class RingSettling {
             Ports ports,
             BiConsumer<RingState, Runnable> shards,
             Consumer<RingState> settled,
-            BooleanSupplier isInDoubt) {
+            BooleanSupplier isQuarantined) {
         this.timers = ports.timers();
         this.notes = new Notes(ports);
         this.shards = shards;
         this.settled = settled;
-        this.isInDoubt = isInDoubt;
+        this.isQuarantined = isQuarantined;
     }
 
     /** The newest settled ring; null if there is none since this process started. Any thread. */
     @Nullable
     RingState ring() {
-        return isInDoubt.getAsBoolean() ? null : ring;
+        return isQuarantined.getAsBoolean() ? null : ring;
     }
 
     void begin(RingState next) {
@@ -71,7 +71,7 @@ final class RingSettling {
         }
         begun = epoch;
         shards.accept(next, () -> {
-            if (!isInDoubt.getAsBoolean()) {
+            if (!isQuarantined.getAsBoolean()) {
                 notes.write(NOTE, new ByteSink(10).varint(epoch).toByteArray(), () -> end(next));
             }
         });

@@ -206,9 +206,9 @@ final class StretchOperation {
                 + "); start or upgrade the nodes that did not answer, free disk space, and list again";
     }
 
-    private String names(Stream<DiskId> stores) {
-        List<String> names = stores.distinct()
-                .map(store -> view.ring().member(store).map(Member::name).orElse(store.toString()))
+    private String names(Stream<DiskId> disks) {
+        List<String> names = disks.distinct()
+                .map(diskId -> view.ring().member(diskId).map(Member::name).orElse(diskId.toString()))
                 .toList();
         return names.size() <= NAMES_MAX
                 ? String.join(", ", names)

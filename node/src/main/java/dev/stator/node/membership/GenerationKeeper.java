@@ -33,7 +33,7 @@ public final class GenerationKeeper {
         void announce(MemberRecord next);
 
         /** Other members have suspected this node. */
-        void doubted();
+        void quarantined();
 
         void probeSome();
 
@@ -82,15 +82,15 @@ public final class GenerationKeeper {
 
     /** Asks some contacts in turn, until all that answer have compared. A node in doubt keeps asking. */
     void ask() {
-        if (past.phase() == RollbackCheck.Phase.LIVING) {
+        if (past.phase() == RollbackCheck.Phase.SERVING) {
             return;
         }
         int size = table.roster().size();
         for (int more = Math.min(size, ASK_AT_ONCE); more > 0; more--) {
             turn = table.contacts().from(turn);
-            DiskId next = table.roster().store(turn++);
+            DiskId next = table.roster().diskId(turn++);
             boolean isDone = past.phase() == RollbackCheck.Phase.ASKING && past.hasCompared(next);
-            if (!isDone && !next.equals(self.own().store())) {
+            if (!isDone && !next.equals(self.own().diskId())) {
                 gossipSender.ping(next);
             }
         }
@@ -105,24 +105,24 @@ public final class GenerationKeeper {
 
     private void review() {
         if (!isTakingNext) {
-            past.review(table.roster(), self.own().store(), isDisconnected);
+            past.review(table.roster(), self.own().diskId(), isDisconnected);
         }
     }
 
     /** Has that node compared what it remembers of this one? Any thread. */
-    public boolean hasCompared(DiskId store) {
-        return past.hasCompared(store);
+    public boolean hasCompared(DiskId diskId) {
+        return past.hasCompared(diskId);
     }
 
     /** The life that this node says it is in; {@link Generation#UNKNOWN} while it has claimed none. Any thread. */
     public Generation claimed() {
-        return past.isClaimed() ? self.own().life() : Generation.UNKNOWN;
+        return past.isClaimed() ? self.own().generation() : Generation.UNKNOWN;
     }
 
     /** Asks that node to compare, since a message to or from it waits. */
-    public void askToCompare(DiskId store) {
-        if (!past.hasCompared(store)) {
-            gossipSender.ping(store);
+    public void askToCompare(DiskId diskId) {
+        if (!past.hasCompared(diskId)) {
+            gossipSender.ping(diskId);
         }
     }
 
@@ -130,8 +130,8 @@ public final class GenerationKeeper {
     MemberRecord announcement() {
         MemberRecord own = self.own();
         return past.isClaimed()
-                ? own.with(past.told(own.life(), own.groups()))
-                : MemberRecord.unheard(own.store(), own.profile()).with(own.ring());
+                ? own.with(past.told(own.generation(), own.groups()))
+                : MemberRecord.unheard(own.diskId(), own.profile()).with(own.ring());
     }
 
     void heardPeer() {
@@ -161,23 +161,23 @@ public final class GenerationKeeper {
         MemberRecord own = self.own();
         boolean isStarting = startingUntil == null
                 || !context.clock().monotonic().isAfter(startingUntil)
-                || past.phase() != RollbackCheck.Phase.LIVING;
+                || past.phase() != RollbackCheck.Phase.SERVING;
         OwnRecordDecision then = OwnRecordDecision.on(own, heard, isStarting);
         if (then != OwnRecordDecision.STOP) {
-            past.heard(own.life(), own.groups(), heard.groups());
+            past.heard(own.generation(), own.groups(), heard.groups());
         }
-        if (past.phase() == RollbackCheck.Phase.IN_DOUBT) {
-            hearInDoubt(own, heard);
+        if (past.phase() == RollbackCheck.Phase.QUARANTINED) {
+            hearOfQuarantine(own, heard);
             return;
         }
         switch (then) {
             case NO_CHANGE -> self.announce(own.with(own.sweep().merge(heard.sweep())));
             case REFUTE -> {
-                self.doubted();
+                self.quarantined();
                 self.announce(own.refuted(heard));
             }
-            case TAKE_NEXT -> takeLifeAfter(heard.life());
-            case STOP -> self.superseded(heard.life());
+            case TAKE_NEXT -> takeGenerationAfter(heard.generation());
+            case STOP -> self.superseded(heard.generation());
         }
     }
 
@@ -185,15 +185,15 @@ public final class GenerationKeeper {
     public void hearOf(Generation later) {
         heardPeer();
         MemberRecord own = self.own();
-        if (later.isAfter(own.life())) {
-            hear(MemberRecord.born(own.store(), later, own.profile(), RingVersion.NONE));
+        if (later.isAfter(own.generation())) {
+            hear(MemberRecord.born(own.diskId(), later, own.profile(), RingVersion.NONE));
         }
     }
 
     /** A node in doubt may be a copy of one that lives elsewhere, so it claims a life only when that one is dead. */
-    private void hearInDoubt(MemberRecord own, MemberRecord heard) {
-        boolean isLater =
-                heard.life().counter() >= own.life().counter() && !heard.life().equals(own.life());
+    private void hearOfQuarantine(MemberRecord own, MemberRecord heard) {
+        boolean isLater = heard.generation().counter() >= own.generation().counter()
+                && !heard.generation().equals(own.generation());
         if (past.isClaimed()) {
             if (isLater) {
                 past.unclaim();
@@ -202,24 +202,24 @@ public final class GenerationKeeper {
             }
         } else if (heard.state() == MemberRecord.State.DEAD || !heard.isHeard()) {
             if (isLater) {
-                takeLifeAfter(heard.life());
+                takeGenerationAfter(heard.generation());
             } else {
-                claimInDoubt();
+                claimQuarantine();
             }
         }
     }
 
-    private void takeLifeAfter(Generation heard) {
+    private void takeGenerationAfter(Generation heard) {
         if (!isTakingNext) {
             isTakingNext = true;
             Generation next =
                     new Generation(heard.counter() + 1, context.randomness().bits());
             bootCounter.raise(next.counter(), () -> {
                 isTakingNext = false;
-                if (next.isAfter(self.own().life())) {
+                if (next.isAfter(self.own().generation())) {
                     self.announce((past.isClaimed() ? announcement() : self.own()).reborn(next));
                     if (past.isSilent()) {
-                        claimInDoubt();
+                        claimQuarantine();
                     }
                     self.probeSome();
                 }
@@ -227,7 +227,7 @@ public final class GenerationKeeper {
         }
     }
 
-    private void claimInDoubt() {
+    private void claimQuarantine() {
         past.claim();
         self.announce(announcement().with(new Profile(self.own().profile().endpoint(), DiskState.IN_DOUBT)));
     }

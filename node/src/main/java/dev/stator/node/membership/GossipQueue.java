@@ -43,10 +43,10 @@ final class GossipQueue {
     }
 
     void put(MemberRecord record) {
-        remove(record.store());
+        remove(record.diskId());
         add(new Item(record, 0, ++number));
         if (byMember.size() > newsMax) {
-            remove(order.last().record().store());
+            remove(order.last().record().diskId());
         }
     }
 
@@ -73,7 +73,7 @@ final class GossipQueue {
         }
         List<MemberRecord> records = new ArrayList<>(chosen.size());
         for (Item item : chosen) {
-            remove(item.record().store());
+            remove(item.record().diskId());
             if (item.told() + 1 < tellings) {
                 add(new Item(item.record(), item.told() + 1, item.number()));
             }
@@ -83,7 +83,7 @@ final class GossipQueue {
     }
 
     private void add(Item item) {
-        byMember.put(item.record().store(), item);
+        byMember.put(item.record().diskId(), item);
         order.add(item);
     }
 

@@ -14,7 +14,7 @@ final class LocalHealth {
     }
 
     /** A live member did not answer in time, this node had to contradict a suspicion, or its loop was late. */
-    void doubted() {
+    void quarantined() {
         score = Math.min(WORST, score + 1);
     }
 

@@ -37,40 +37,40 @@ final class MemberStandings {
         return isSlow ? slow.add(member) : slow.remove(member);
     }
 
-    void forget(DiskId store) {
-        disconnected.remove(store);
-        slow.remove(store);
-        note(store, Standing.GOOD);
+    void forget(DiskId diskId) {
+        disconnected.remove(diskId);
+        slow.remove(diskId);
+        note(diskId, Standing.GOOD);
     }
 
     void updateDisconnected(MemberRecord own) {
-        disconnected.forEach(store -> update(store, own));
+        disconnected.forEach(diskId -> update(diskId, own));
     }
 
     /** Computes a member's standing again after a change. */
-    void update(DiskId store, MemberRecord own) {
-        if (store.equals(own.store())) {
-            note(store, new Standing(Liveness.ALIVE, true, false, own.profile().disk()));
+    void update(DiskId diskId, MemberRecord own) {
+        if (diskId.equals(own.diskId())) {
+            note(diskId, new Standing(Liveness.ALIVE, true, false, own.profile().disk()));
             return;
         }
-        MemberRecord record = table.record(store).orElse(null);
+        MemberRecord record = table.record(diskId).orElse(null);
         if (record != null) {
             note(
-                    store,
+                    diskId,
                     new Standing(
                             livenessOf(record.state()),
-                            !disconnected.contains(store),
-                            slow.contains(store),
+                            !disconnected.contains(diskId),
+                            slow.contains(diskId),
                             record.profile().disk()));
         }
     }
 
     /** Notes the standing if it differs from the reported one, which is rare. */
-    private void note(DiskId store, Standing now) {
-        if (now.equals(published.getOrDefault(store, Standing.GOOD))) {
-            unpublished.remove(store);
+    private void note(DiskId diskId, Standing now) {
+        if (now.equals(published.getOrDefault(diskId, Standing.GOOD))) {
+            unpublished.remove(diskId);
         } else {
-            unpublished.put(store, now);
+            unpublished.put(diskId, now);
         }
     }
 

@@ -51,33 +51,33 @@ final class MemberTable {
     /** Takes a new roster. Records of members on both rosters are kept. */
     void ringChanged(Roster next) {
         Map<DiskId, SyncedGroups> ofLeft = new HashMap<>(remembered);
-        for (DiskId store : next.left()) {
-            record(store).ifPresent(record -> ofLeft.put(store, record.groups()));
+        for (DiskId diskId : next.left()) {
+            record(diskId).ifPresent(record -> ofLeft.put(diskId, record.groups()));
         }
         remembered = ofLeft;
         @Nullable MemberRecord[] kept = new MemberRecord[next.size()];
         for (int index = 0; index < next.size(); index++) {
-            int before = roster.indexOf(next.store(index));
+            int before = roster.indexOf(next.diskId(index));
             kept[index] = before < 0 ? null : heard[before];
         }
         roster = next;
         heard = kept;
         count();
-        dead.removeIf(store -> next.indexOf(store) < 0);
-        changed.keySet().removeIf(store -> next.indexOf(store) < 0);
+        dead.removeIf(diskId -> next.indexOf(diskId) < 0);
+        changed.keySet().removeIf(diskId -> next.indexOf(diskId) < 0);
     }
 
     /** What to tell a node that says this of itself, whether it is a member or has left. */
     Optional<MemberRecord> recordFor(MemberRecord asker) {
-        DiskId store = asker.store();
-        return roster.left().contains(store) && remembered.containsKey(store)
-                ? Optional.of(MemberRecord.unheard(store, asker.profile()).with(remembered.get(store)))
-                : record(store);
+        DiskId diskId = asker.diskId();
+        return roster.left().contains(diskId) && remembered.containsKey(diskId)
+                ? Optional.of(MemberRecord.unheard(diskId, asker.profile()).with(remembered.get(diskId)))
+                : record(diskId);
     }
 
     /** Empty for a node that is no member. */
-    Optional<MemberRecord> record(DiskId store) {
-        int index = roster.indexOf(store);
+    Optional<MemberRecord> record(DiskId diskId) {
+        int index = roster.indexOf(diskId);
         return index < 0 ? Optional.empty() : Optional.of(record(index));
     }
 
@@ -85,8 +85,8 @@ final class MemberTable {
         MemberRecord known = heard[index];
         return known != null
                 ? known
-                : MemberRecord.unheard(roster.store(index), new Profile(roster.endpoint(index), DiskState.OK))
-                        .with(remembered.getOrDefault(roster.store(index), SyncedGroups.NONE));
+                : MemberRecord.unheard(roster.diskId(index), new Profile(roster.endpoint(index), DiskState.OK))
+                        .with(remembered.getOrDefault(roster.diskId(index), SyncedGroups.NONE));
     }
 
     /** Takes what an earlier process knew of the members (PROTOCOL rule 20). */
@@ -94,7 +94,7 @@ final class MemberTable {
         remembered = Map.copyOf(groups);
         for (int index = 0; index < heard.length; index++) {
             MemberRecord known = heard[index];
-            SyncedGroups before = remembered.get(roster.store(index));
+            SyncedGroups before = remembered.get(roster.diskId(index));
             if (known != null && before != null) {
                 heard[index] = known.with(known.groups().merge(before));
             }
@@ -106,12 +106,12 @@ final class MemberTable {
         for (int index = 0; index < heard.length; index++) {
             MemberRecord record = record(index);
             if (!record.groups().equals(SyncedGroups.NONE)) {
-                all.put(record.store(), record.groups());
+                all.put(record.diskId(), record.groups());
             }
         }
-        for (DiskId store : roster.left()) {
-            if (remembered.containsKey(store)) {
-                all.put(store, remembered.get(store));
+        for (DiskId diskId : roster.left()) {
+            if (remembered.containsKey(diskId)) {
+                all.put(diskId, remembered.get(diskId));
             }
         }
         return all;
@@ -119,28 +119,29 @@ final class MemberTable {
 
     /** Replaces a member's record. {@code now} is remembered if its life or state has changed. */
     void put(MemberRecord record, Clock.WallTime now) {
-        int index = roster.indexOf(record.store());
+        int index = roster.indexOf(record.diskId());
         if (index < 0) {
-            throw new IllegalStateException("not on the roster: " + record.store());
+            throw new IllegalStateException("not on the roster: " + record.diskId());
         }
         MemberRecord before = record(index);
         heard[index] = record;
-        sums[TableDigest.bucketOf(record.store())] += TableDigest.fingerprint(record) - TableDigest.fingerprint(before);
+        sums[TableDigest.bucketOf(record.diskId())] +=
+                TableDigest.fingerprint(record) - TableDigest.fingerprint(before);
         sweeps.change(before.sweep(), record.sweep());
         if (before.state() != record.state()
-                || before.isHeard() && !before.life().equals(record.life())) {
-            changed.put(record.store(), now);
+                || before.isHeard() && !before.generation().equals(record.generation())) {
+            changed.put(record.diskId(), now);
         }
         if (record.state() == MemberRecord.State.DEAD) {
-            dead.add(record.store());
+            dead.add(record.diskId());
         } else if (before.state() == MemberRecord.State.DEAD) {
-            dead.remove(record.store());
+            dead.remove(record.diskId());
         }
     }
 
     /** When the member's state or life last changed, as seen here; empty if they never did. */
-    OptionalLong changedAt(DiskId store) {
-        Clock.WallTime at = changed.get(store);
+    OptionalLong changedAt(DiskId diskId) {
+        Clock.WallTime at = changed.get(diskId);
         return at == null ? OptionalLong.empty() : OptionalLong.of(at.millis());
     }
 
@@ -173,7 +174,7 @@ final class MemberTable {
         sweeps = new SweepTally();
         for (int index = 0; index < heard.length; index++) {
             MemberRecord record = record(index);
-            sums[TableDigest.bucketOf(record.store())] += TableDigest.fingerprint(record);
+            sums[TableDigest.bucketOf(record.diskId())] += TableDigest.fingerprint(record);
             sweeps.add(record.sweep());
         }
     }

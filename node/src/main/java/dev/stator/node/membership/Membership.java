@@ -60,7 +60,7 @@ public final class Membership {
         default void cleared() {}
 
         /** A peer remembers {@code heard} groups, but only {@code atStart} were there when this life began. */
-        default void inDoubt(long heard, long atStart) {}
+        default void quarantine(long heard, long atStart) {}
     }
 
     private static final int WATCH_MILLIS = 500;
@@ -77,7 +77,7 @@ public final class Membership {
     private final GossipSender gossipSender;
     private final Probes probes;
     private final PushPull pushPull;
-    private final GenerationKeeper lives;
+    private final GenerationKeeper generations;
     private final MemberStandings standings;
 
     private volatile MemberRecord own; // sessions on other threads read it
@@ -85,10 +85,10 @@ public final class Membership {
     private boolean isClockOff;
     private Clock.Ticks watchDue;
 
-    /** @param life the life that begins now, durable on disk */
+    /** @param generation the life that begins now, durable on disk */
     public Membership(
             GossipContext context,
-            Generation life,
+            Generation generation,
             Endpoint endpoint,
             Network network,
             BootCounter bootCounter,
@@ -96,13 +96,13 @@ public final class Membership {
         this.context = context;
         this.self = context.self();
         this.listener = listener;
-        this.own = MemberRecord.born(self, life, new Profile(endpoint, DiskState.OK), RingVersion.NONE);
+        this.own = MemberRecord.born(self, generation, new Profile(endpoint, DiskState.OK), RingVersion.NONE);
         this.standings = new MemberStandings(table, listener::standingsChanged);
         this.gossipQueue = new GossipQueue(context.settings().newsMax());
         this.suspicions = new Suspicions(context.settings());
         this.offsets = new ClockOffsets(context.clock());
         this.gossipSender = new GossipSender(context, table, gossipQueue, network, this::announcement, this::asked);
-        this.lives =
+        this.generations =
                 new GenerationKeeper(context, new Self(), table, gossipSender, bootCounter, standings::isDisconnected);
         this.probes = new Probes(context, table, health, gossipSender, offsets, this::checkLag, this::silent);
         this.pushPull = new PushPull(context, table, gossipSender);
@@ -114,11 +114,12 @@ public final class Membership {
      * {@link #start}.
      *
      * @param atStart how many groups of writes the disk had at the start; {@code synced} gives the present number
-     * @param isInDoubt whether it is known already that data is missing
+     * @param isQuarantined whether it is known already that data is missing
      */
-    public void askFirst(long atStart, LongSupplier synced, boolean isInDoubt) {
-        RollbackCheck.Phase phase = isInDoubt ? RollbackCheck.Phase.IN_DOUBT : RollbackCheck.Phase.ASKING;
-        lives.begin(new RollbackCheck(context.clock(), phase, atStart, synced, this::cleared, listener::inDoubt));
+    public void askFirst(long atStart, LongSupplier synced, boolean isQuarantined) {
+        RollbackCheck.Phase phase = isQuarantined ? RollbackCheck.Phase.QUARANTINED : RollbackCheck.Phase.ASKING;
+        generations.begin(
+                new RollbackCheck(context.clock(), phase, atStart, synced, this::cleared, listener::quarantine));
     }
 
     private void cleared() {
@@ -141,20 +142,20 @@ public final class Membership {
         return context;
     }
 
-    public GenerationKeeper lives() {
-        return lives;
+    public GenerationKeeper generations() {
+        return generations;
     }
 
     private MemberRecord announcement() {
-        return lives.announcement();
+        return generations.announcement();
     }
 
     private void asked(long id, DiskId peer) {
-        lives.past().asked(id, peer);
+        generations.past().asked(id, peer);
     }
 
     public void start() {
-        lives.ask();
+        generations.ask();
         watchLater();
         context.timers().after(0, this::tick);
         context.timers().after(context.randomness().below(context.settings().periodMillis()), this::pushPull);
@@ -174,23 +175,23 @@ public final class Membership {
         if (roster != before) {
             table.ringChanged(roster);
             for (int index = 0; index < before.size(); index++) {
-                forgetUnless(roster, before.store(index));
+                forgetUnless(roster, before.diskId(index));
             }
             standings.updateDisconnected(own); // it may have been out of reach before it was a member
         }
-        if (roster.indexOf(self) >= 0 && lives.past().isClaimed()) {
+        if (roster.indexOf(self) >= 0 && generations.past().isClaimed()) {
             table.put(own, context.clock().wall());
         }
         probes.probeSome();
         standings.publish();
     }
 
-    private void forgetUnless(Roster roster, DiskId store) {
-        if (roster.indexOf(store) < 0) {
-            gossipQueue.remove(store);
-            suspicions.forget(store);
-            standings.forget(store);
-            probes.forget(store);
+    private void forgetUnless(Roster roster, DiskId diskId) {
+        if (roster.indexOf(diskId) < 0) {
+            gossipQueue.remove(diskId);
+            suspicions.forget(diskId);
+            standings.forget(diskId);
+            probes.forget(diskId);
         }
     }
 
@@ -224,19 +225,19 @@ public final class Membership {
     }
 
     public void receive(DiskId from, Gossip gossip) {
-        if (!gossip.sender().store().equals(from) || isSuperseded) {
+        if (!gossip.sender().diskId().equals(from) || isSuperseded) {
             return;
         }
-        lives.heardPeer();
+        generations.heardPeer();
         hear(gossip.sender());
         for (MemberRecord record : gossip.news()) {
             hear(record);
         }
         reportRing(from, gossip.sender().ring());
         if (gossip instanceof Gossip.Ack ack) {
-            lives.answered(from, ack);
+            generations.answered(from, ack);
         }
-        if (lives.accepts(gossip)) {
+        if (generations.accepts(gossip)) {
             answer(from, gossip);
         }
         standings.publish();
@@ -268,11 +269,11 @@ public final class Membership {
     }
 
     private void hear(MemberRecord heard) {
-        if (heard.store().equals(self)) {
-            lives.hear(heard);
+        if (heard.diskId().equals(self)) {
+            generations.hear(heard);
             return;
         }
-        int index = table.roster().indexOf(heard.store());
+        int index = table.roster().indexOf(heard.diskId());
         if (index >= 0) {
             MemberRecord before = table.record(index);
             believe(before, before.merge(heard));
@@ -287,8 +288,8 @@ public final class Membership {
         if (now.isNewsTo(before)) {
             gossipQueue.put(now);
             suspicions.recordHeard(now, context.clock().monotonic());
-            standings.update(now.store(), own);
-            if (before.state() != now.state() || !before.life().equals(now.life())) {
+            standings.update(now.diskId(), own);
+            if (before.state() != now.state() || !before.generation().equals(now.generation())) {
                 listener.changed(before, now);
             }
         }
@@ -298,7 +299,7 @@ public final class Membership {
         MemberRecord before = own;
         own = next;
         if (next.isNewsTo(before)) {
-            if (lives.past().isClaimed()) {
+            if (generations.past().isClaimed()) {
                 if (table.roster().indexOf(self) >= 0) {
                     table.put(next, context.clock().wall());
                 }
@@ -327,7 +328,7 @@ public final class Membership {
         context.timers().after((long) context.settings().periodMillis() * health.multiplier(), this::tick);
         for (MemberRecord suspect :
                 suspicions.expired(context.clock().monotonic(), table.roster().size())) {
-            believe(suspect, table.record(suspect.store()).orElse(suspect).confirmedDead());
+            believe(suspect, table.record(suspect.diskId()).orElse(suspect).confirmedDead());
         }
         probes.next();
         checkClock();
@@ -346,7 +347,7 @@ public final class Membership {
         if (isSuperseded) {
             return;
         }
-        boolean isBehind = lives.past().isClaimed() && pushPull.begin();
+        boolean isBehind = generations.past().isClaimed() && pushPull.begin();
         context.timers()
                 .after(
                         isBehind
@@ -374,7 +375,7 @@ public final class Membership {
         long lateMillis = watchDue.millisUntil(now);
         if (lateMillis > context.settings().lagMillisMax()) {
             watchDue = now;
-            health.doubted();
+            health.quarantined();
             probes.late();
             suspicions.grant(lateMillis);
         }
@@ -397,8 +398,8 @@ public final class Membership {
         }
 
         @Override
-        public void doubted() {
-            health.doubted();
+        public void quarantined() {
+            health.quarantined();
         }
 
         @Override
@@ -410,7 +411,7 @@ public final class Membership {
         public void superseded(Generation later) {
             if (!isSuperseded) {
                 isSuperseded = true;
-                listener.superseded(own.life(), later);
+                listener.superseded(own.generation(), later);
             }
         }
     }
@@ -422,9 +423,9 @@ public final class Membership {
     public List<MemberSeen> members() {
         List<MemberSeen> members = new ArrayList<>(table.roster().size());
         for (int index = 0; index < table.roster().size(); index++) {
-            DiskId store = table.roster().store(index);
-            MemberRecord record = store.equals(self) ? own : table.record(index);
-            members.add(new MemberSeen(record, table.changedAt(store)));
+            DiskId diskId = table.roster().diskId(index);
+            MemberRecord record = diskId.equals(self) ? own : table.record(index);
+            members.add(new MemberSeen(record, table.changedAt(diskId)));
         }
         return members;
     }

@@ -17,12 +17,12 @@ enum OwnRecordDecision {
     STOP;
 
     static OwnRecordDecision on(MemberRecord own, MemberRecord heard, boolean isStarting) {
-        if (heard.life().equals(own.life())) {
+        if (heard.generation().equals(own.generation())) {
             return heard.overrides(own) ? REFUTE : NO_CHANGE;
         }
-        if (isStarting && heard.life().counter() >= own.life().counter()) {
+        if (isStarting && heard.generation().counter() >= own.generation().counter()) {
             return TAKE_NEXT;
         }
-        return heard.life().isAfter(own.life()) ? STOP : NO_CHANGE;
+        return heard.generation().isAfter(own.generation()) ? STOP : NO_CHANGE;
     }
 }

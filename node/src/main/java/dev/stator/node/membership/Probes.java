@@ -40,17 +40,17 @@ final class Probes {
     private static final class Probe {
         final DiskId target;
         final long id;
-        final Generation life;
+        final Generation generation;
         final Clock.Ticks sent;
         int nacksMissing;
         boolean wasLate;
         Timers.Timer timer = Timers.Timer.NONE;
 
-        /** @param life the target's believed life; only that life can be found silent */
-        Probe(DiskId target, long id, Generation life, Clock.Ticks sent) {
+        /** @param generation the target's believed life; only that life can be found silent */
+        Probe(DiskId target, long id, Generation generation, Clock.Ticks sent) {
             this.target = target;
             this.id = id;
-            this.life = life;
+            this.generation = generation;
             this.sent = sent;
         }
     }
@@ -113,9 +113,9 @@ final class Probes {
         for (int tries = 0; tries < size; tries++) {
             int index = order.next(size);
             if ((takesAny || table.contacts().contains(index))
-                    && !table.roster().store(index).equals(context.self())) {
+                    && !table.roster().diskId(index).equals(context.self())) {
                 if (table.record(index).state() != MemberRecord.State.DEAD) {
-                    probe(table.roster().store(index));
+                    probe(table.roster().diskId(index));
                     return;
                 }
                 takesAny = true;
@@ -173,12 +173,15 @@ final class Probes {
     }
 
     private void probe(DiskId target) {
-        Optional<Generation> life = lifeOf(target);
-        if (life.isEmpty()) {
+        Optional<Generation> generation = generationOf(target);
+        if (generation.isEmpty()) {
             return;
         }
         Probe probe = new Probe(
-                target, gossipSender.ping(target), life.get(), context.clock().monotonic());
+                target,
+                gossipSender.ping(target),
+                generation.get(),
+                context.clock().monotonic());
         open.put(probe.id, probe);
         long timeout = (long) context.settings().timeoutMillis() * health.multiplier();
         probe.timer = context.timers().after(timeout, () -> askOthers(probe));
@@ -199,19 +202,19 @@ final class Probes {
         checkLag.run();
         open.remove(probe.id);
         // a life that is over cannot answer
-        if (probe.wasLate || !lifeOf(probe.target).equals(Optional.of(probe.life))) {
+        if (probe.wasLate || !generationOf(probe.target).equals(Optional.of(probe.generation))) {
             probeOutOfTurn(probe.target);
             return;
         }
         if (probe.nacksMissing > 0) {
-            health.doubted();
+            health.quarantined();
         }
         silent.accept(probe.target);
     }
 
     /** Empty for a node that is no member. */
-    private Optional<Generation> lifeOf(DiskId member) {
-        return table.record(member).map(MemberRecord::life);
+    private Optional<Generation> generationOf(DiskId member) {
+        return table.record(member).map(MemberRecord::generation);
     }
 
     void acked(DiskId from, Gossip.Ack ack) {
@@ -267,12 +270,12 @@ final class Probes {
         List<DiskId> chosen = new ArrayList<>(count);
         for (int tries = 0; tries < 4 * count + 8 && chosen.size() < Math.min(count, size); tries++) {
             int index = table.contacts().from(context.randomness().below(size));
-            DiskId store = table.roster().store(index);
-            if (!store.equals(context.self())
-                    && !store.equals(except)
-                    && !chosen.contains(store)
+            DiskId diskId = table.roster().diskId(index);
+            if (!diskId.equals(context.self())
+                    && !diskId.equals(except)
+                    && !chosen.contains(diskId)
                     && table.record(index).isAlive()) {
-                chosen.add(store);
+                chosen.add(diskId);
             }
         }
         return chosen;

@@ -42,7 +42,7 @@ final class PushPull {
         int size = table.roster().size();
         if (size > 0) {
             DiskId to = table.roster()
-                    .store(table.contacts().from(context.randomness().below(size)));
+                    .diskId(table.contacts().from(context.randomness().below(size)));
             if (!to.equals(context.self())) {
                 asked = gossipSender.digest(to, table.digest());
             }
@@ -78,12 +78,12 @@ final class PushPull {
         }
         isBehind = !theirs.isWhole();
         Map<DiskId, MemberRecord> known = new HashMap<>();
-        theirs.news().forEach(record -> known.put(record.store(), record));
+        theirs.news().forEach(record -> known.put(record.diskId(), record));
         List<MemberRecord> lacking = new ArrayList<>();
         int bytes = 0;
         for (int bucket : theirs.buckets()) {
             for (MemberRecord mine : table.bucket(bucket)) {
-                MemberRecord before = known.get(mine.store());
+                MemberRecord before = known.get(mine.diskId());
                 bytes += GossipQueue.bytesOf(mine);
                 if ((before == null || mine.isNewsTo(before))
                         && bytes <= context.settings().tableBytesMax()) {

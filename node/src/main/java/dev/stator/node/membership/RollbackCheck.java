@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class RollbackCheck {
     enum Phase {
         ASKING,
-        LIVING,
-        IN_DOUBT
+        SERVING,
+        QUARANTINED
     }
 
     interface Quarantine {
@@ -51,7 +51,7 @@ final class RollbackCheck {
     private final long atStart;
     private final LongSupplier synced;
     private final Runnable cleared;
-    private final Quarantine doubt;
+    private final Quarantine quarantine;
     private volatile Set<DiskId> compared = Set.of(); // replaced as a whole: other threads read it
     private final Map<Long, DiskId> asked = new LinkedHashMap<>() {
         @Override
@@ -69,19 +69,20 @@ final class RollbackCheck {
      * @param synced how many are synced by now
      * @param cleared runs when no peer in reach remembers more: the node may serve
      */
-    RollbackCheck(Clock clock, Phase phase, long atStart, LongSupplier synced, Runnable cleared, Quarantine doubt) {
+    RollbackCheck(
+            Clock clock, Phase phase, long atStart, LongSupplier synced, Runnable cleared, Quarantine quarantine) {
         this.clock = clock;
         this.phase = phase;
         this.atStart = atStart;
         this.synced = synced;
         this.cleared = cleared;
-        this.doubt = doubt;
-        this.isClaimed = phase == Phase.LIVING;
+        this.quarantine = quarantine;
+        this.isClaimed = phase == Phase.SERVING;
         this.begun = clock.monotonic();
     }
 
     static RollbackCheck none(Clock clock) {
-        return new RollbackCheck(clock, Phase.LIVING, 0, () -> 0, () -> {}, (heard, atStart) -> {});
+        return new RollbackCheck(clock, Phase.SERVING, 0, () -> 0, () -> {}, (heard, atStart) -> {});
     }
 
     Phase phase() {
@@ -95,18 +96,19 @@ final class RollbackCheck {
 
     /** Is this node in doubt, and perhaps a copy of one that lives elsewhere? Then it answers no peer. */
     boolean isSilent() {
-        return phase == Phase.IN_DOUBT && !isClaimed;
+        return phase == Phase.QUARANTINED && !isClaimed;
     }
 
     /** The groups that this node reports in this life. */
-    SyncedGroups told(Generation life, SyncedGroups before) {
+    SyncedGroups told(Generation generation, SyncedGroups before) {
         if (!isClaimed) {
             return SyncedGroups.NONE;
         }
         // a life taken while this process serves begins with all groups that it has reported
-        SyncedGroups own =
-                before.life().equals(life) ? before : SyncedGroups.begun(life, Math.max(atStart, before.synced()));
-        return phase == Phase.IN_DOUBT ? own : own.synced(synced.getAsLong());
+        SyncedGroups own = before.generation().equals(generation)
+                ? before
+                : SyncedGroups.begun(generation, Math.max(atStart, before.synced()));
+        return phase == Phase.QUARANTINED ? own : own.synced(synced.getAsLong());
     }
 
     /** A question with this node's own record was sent. */
@@ -117,8 +119,8 @@ final class RollbackCheck {
     }
 
     /** Has that peer compared what it remembers, without finding more? Any thread. */
-    boolean hasCompared(DiskId store) {
-        return compared.contains(store);
+    boolean hasCompared(DiskId diskId) {
+        return compared.contains(diskId);
     }
 
     /** Takes an answer, after the peer's records of this node were {@link #heard}. */
@@ -136,12 +138,12 @@ final class RollbackCheck {
     }
 
     /** A peer remembers these groups of this node. */
-    void heard(Generation life, SyncedGroups before, SyncedGroups theirs) {
-        SyncedGroups own = isClaimed ? told(life, before) : SyncedGroups.begun(Generation.UNKNOWN, atStart);
+    void heard(Generation generation, SyncedGroups before, SyncedGroups theirs) {
+        SyncedGroups own = isClaimed ? told(generation, before) : SyncedGroups.begun(Generation.UNKNOWN, atStart);
         long most = own.mostBeside(theirs);
-        if (phase != Phase.IN_DOUBT && most > own.atStart()) {
-            phase = Phase.IN_DOUBT;
-            doubt.found(most, own.atStart());
+        if (phase != Phase.QUARANTINED && most > own.atStart()) {
+            phase = Phase.QUARANTINED;
+            quarantine.found(most, own.atStart());
         }
     }
 
@@ -157,14 +159,14 @@ final class RollbackCheck {
         int missing = 0;
         int inReach = 0;
         for (int index = 0; index < roster.size(); index++) {
-            DiskId store = roster.store(index);
-            if (!store.equals(self) && !compared.contains(store)) {
+            DiskId diskId = roster.diskId(index);
+            if (!diskId.equals(self) && !compared.contains(diskId)) {
                 missing++;
-                inReach += isDisconnected.test(store) ? 0 : 1;
+                inReach += isDisconnected.test(diskId) ? 0 : 1;
             }
         }
         if (missing == 0 || hasWaited(inReach == 0)) {
-            phase = Phase.LIVING;
+            phase = Phase.SERVING;
             isClaimed = true;
             cleared.run();
         }

@@ -18,20 +18,20 @@ import java.util.Set;
 final class Roster {
     static final Roster EMPTY = new Roster(List.of(), List.of(), Set.of());
 
-    private final List<DiskId> stores;
+    private final List<DiskId> disks;
     private final List<Endpoint> endpoints;
     private final Set<DiskId> left;
     private final List<List<Integer>> byBucket = new ArrayList<>();
 
-    private Roster(List<DiskId> stores, List<Endpoint> endpoints, Set<DiskId> left) {
-        this.stores = List.copyOf(stores);
+    private Roster(List<DiskId> disks, List<Endpoint> endpoints, Set<DiskId> left) {
+        this.disks = List.copyOf(disks);
         this.endpoints = List.copyOf(endpoints);
         this.left = Set.copyOf(left);
         for (int bucket = 0; bucket < TableDigest.BUCKETS; bucket++) {
             byBucket.add(new ArrayList<>());
         }
-        for (int index = 0; index < stores.size(); index++) {
-            byBucket.get(TableDigest.bucketOf(stores.get(index))).add(index);
+        for (int index = 0; index < disks.size(); index++) {
+            byBucket.get(TableDigest.bucketOf(disks.get(index))).add(index);
         }
     }
 
@@ -41,7 +41,7 @@ final class Roster {
 
     /** @param members ascending */
     static Roster of(Collection<Member> members, Set<DiskId> removed) {
-        List<DiskId> stores = new ArrayList<>();
+        List<DiskId> disks = new ArrayList<>();
         List<Endpoint> endpoints = new ArrayList<>();
         Set<DiskId> left = new HashSet<>();
         for (Member member : members) {
@@ -51,11 +51,11 @@ final class Roster {
             if (member.state() == Member.State.LEFT) {
                 left.add(member.id());
             } else {
-                stores.add(member.id());
+                disks.add(member.id());
                 endpoints.add(member.endpoint());
             }
         }
-        return new Roster(stores, endpoints, left);
+        return new Roster(disks, endpoints, left);
     }
 
     /** The stores that have left and may come back. */
@@ -64,11 +64,11 @@ final class Roster {
     }
 
     int size() {
-        return stores.size();
+        return disks.size();
     }
 
-    DiskId store(int index) {
-        return stores.get(index);
+    DiskId diskId(int index) {
+        return disks.get(index);
     }
 
     Endpoint endpoint(int index) {
@@ -80,7 +80,7 @@ final class Roster {
         return Collections.unmodifiableList(byBucket.get(bucket));
     }
 
-    int indexOf(DiskId store) {
-        return Collections.binarySearch(stores, store);
+    int indexOf(DiskId diskId) {
+        return Collections.binarySearch(disks, diskId);
     }
 }

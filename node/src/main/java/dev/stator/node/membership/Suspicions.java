@@ -26,15 +26,15 @@ final class Suspicions {
     /** Takes the believed record of a member. Its time runs on if it was already suspect under that refutation. */
     void recordHeard(MemberRecord record, Clock.Ticks now) {
         if (record.state() != MemberRecord.State.SUSPECT) {
-            open.remove(record.store());
+            open.remove(record.diskId());
             return;
         }
-        Open before = open.get(record.store());
+        Open before = open.get(record.diskId());
         boolean isSame = before != null
-                && before.record().life().equals(record.life())
+                && before.record().generation().equals(record.generation())
                 && before.record().refutation() == record.refutation();
         open.put(
-                record.store(),
+                record.diskId(),
                 before != null && isSame
                         ? new Open(record, before.since(), before.graceMillis())
                         : new Open(record, now, 0));

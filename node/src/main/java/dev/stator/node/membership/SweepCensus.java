@@ -35,10 +35,10 @@ record SweepCensus(long largest, Sweep least, List<DiskId> behind) {
     private static List<DiskId> behind(MemberTable table, DiskId self, Sweep own, long drained) {
         List<DiskId> behind = new ArrayList<>();
         for (int index = 0; index < table.roster().size() && behind.size() < BEHIND_MAX; index++) {
-            DiskId store = table.roster().store(index);
-            Sweep sweep = store.equals(self) ? own : table.record(index).sweep();
+            DiskId diskId = table.roster().diskId(index);
+            Sweep sweep = diskId.equals(self) ? own : table.record(index).sweep();
             if (sweep.drained() <= drained) {
-                behind.add(store);
+                behind.add(diskId);
             }
         }
         return behind;

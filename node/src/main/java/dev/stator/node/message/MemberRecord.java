@@ -32,8 +32,8 @@ import java.util.TreeSet;
  * @param groups how many groups of writes its disk has synced, in this life and before
  */
 public record MemberRecord(
-        DiskId store,
-        Generation life,
+        DiskId diskId,
+        Generation generation,
         long refutation,
         State state,
         List<DiskId> accusers,
@@ -52,7 +52,7 @@ public record MemberRecord(
     }
 
     /** Life, refutation and state decide. The profile only makes the order total. */
-    private static final Comparator<MemberRecord> BY_CLAIM = Comparator.comparing(MemberRecord::life)
+    private static final Comparator<MemberRecord> BY_CLAIM = Comparator.comparing(MemberRecord::generation)
             .thenComparingLong(MemberRecord::refutation)
             .thenComparing(MemberRecord::state)
             .thenComparing(record -> record.profile.disk())
@@ -63,7 +63,7 @@ public record MemberRecord(
     public MemberRecord {
         accusers = List.copyOf(accusers);
         if (accusers.isEmpty() == (state == State.SUSPECT) || accusers.size() > ACCUSERS_MAX) {
-            throw new IllegalArgumentException(accusers.size() + " accusers of a member in " + state + ": " + store);
+            throw new IllegalArgumentException(accusers.size() + " accusers of a member in " + state + ": " + diskId);
         }
         if (refutation < 0) {
             throw new IllegalArgumentException("negative: refutation=" + refutation);
@@ -71,9 +71,9 @@ public record MemberRecord(
     }
 
     /** A member of the ring that nothing is known of. It counts as alive, and any news overrides it. */
-    public static MemberRecord unheard(DiskId store, Profile profile) {
+    public static MemberRecord unheard(DiskId diskId, Profile profile) {
         return new MemberRecord(
-                store,
+                diskId,
                 Generation.UNKNOWN,
                 0,
                 State.ALIVE,
@@ -85,8 +85,9 @@ public record MemberRecord(
     }
 
     /** What a node says of itself when its life begins. */
-    public static MemberRecord born(DiskId store, Generation life, Profile profile, RingVersion ring) {
-        return new MemberRecord(store, life, 0, State.ALIVE, List.of(), profile, ring, Sweep.NONE, SyncedGroups.NONE);
+    public static MemberRecord born(DiskId diskId, Generation generation, Profile profile, RingVersion ring) {
+        return new MemberRecord(
+                diskId, generation, 0, State.ALIVE, List.of(), profile, ring, Sweep.NONE, SyncedGroups.NONE);
     }
 
     /** Does this claim hold against {@code other}, which is about the same node? */
@@ -96,7 +97,7 @@ public record MemberRecord(
     }
 
     public boolean isHeard() {
-        return !life.equals(Generation.UNKNOWN) || state != State.ALIVE;
+        return !generation.equals(Generation.UNKNOWN) || state != State.ALIVE;
     }
 
     public boolean isAlive() {
@@ -116,7 +117,15 @@ public record MemberRecord(
             return winner;
         }
         MemberRecord merged = new MemberRecord(
-                store, winner.life, winner.refutation, winner.state, all, winner.profile, newest, farthest, most);
+                diskId,
+                winner.generation,
+                winner.refutation,
+                winner.state,
+                all,
+                winner.profile,
+                newest,
+                farthest,
+                most);
         return merged.equals(loser) ? loser : merged; // one object for all nodes of a large simulated cluster
     }
 
@@ -136,7 +145,15 @@ public record MemberRecord(
             throw illegal(State.SUSPECT);
         }
         return new MemberRecord(
-                store, life, refutation, State.SUSPECT, first(accusers, List.of(by)), profile, ring, sweep, groups);
+                diskId,
+                generation,
+                refutation,
+                State.SUSPECT,
+                first(accusers, List.of(by)),
+                profile,
+                ring,
+                sweep,
+                groups);
     }
 
     /** The suspect did not contradict in time. */
@@ -144,11 +161,11 @@ public record MemberRecord(
         if (state != State.SUSPECT) {
             throw illegal(State.DEAD);
         }
-        return new MemberRecord(store, life, refutation, State.DEAD, List.of(), profile, ring, sweep, groups);
+        return new MemberRecord(diskId, generation, refutation, State.DEAD, List.of(), profile, ring, sweep, groups);
     }
 
     private IllegalStateException illegal(State next) {
-        return new IllegalStateException("a member does not go from " + state + " to " + next + ": " + store);
+        return new IllegalStateException("a member does not go from " + state + " to " + next + ": " + diskId);
     }
 
     /** Must other members hear of this record, given that they know {@code other}? Ring and groups are no news. */
@@ -161,49 +178,50 @@ public record MemberRecord(
 
     public MemberRecord refuted(MemberRecord claim) {
         requireSame(claim);
-        if (!claim.life.equals(life) || state != State.ALIVE) {
-            throw new IllegalStateException("a member in " + state + " of life " + life
-                    + " cannot refute a claim of life " + claim.life + ": " + store);
+        if (!claim.generation.equals(generation) || state != State.ALIVE) {
+            throw new IllegalStateException("a member in " + state + " of life " + generation
+                    + " cannot refute a claim of life " + claim.generation + ": " + diskId);
         }
         long next = Math.max(refutation, claim.refutation) + 1;
-        return new MemberRecord(store, life, next, State.ALIVE, List.of(), profile, ring, sweep, groups);
+        return new MemberRecord(diskId, generation, next, State.ALIVE, List.of(), profile, ring, sweep, groups);
     }
 
     public MemberRecord reborn(Generation later) {
-        if (!later.isAfter(life)) {
-            throw new IllegalStateException("life " + later + " does not come after " + life + ": " + store);
+        if (!later.isAfter(generation)) {
+            throw new IllegalStateException("life " + later + " does not come after " + generation + ": " + diskId);
         }
-        return new MemberRecord(store, later, 0, State.ALIVE, List.of(), profile, ring, sweep, groups);
+        return new MemberRecord(diskId, later, 0, State.ALIVE, List.of(), profile, ring, sweep, groups);
     }
 
     public MemberRecord with(Profile next) {
         if (state != State.ALIVE) {
-            throw new IllegalStateException("a member in " + state + " cannot change its profile: " + store);
+            throw new IllegalStateException("a member in " + state + " cannot change its profile: " + diskId);
         }
         return next.equals(profile)
                 ? this
-                : new MemberRecord(store, life, refutation + 1, State.ALIVE, List.of(), next, ring, sweep, groups);
+                : new MemberRecord(
+                        diskId, generation, refutation + 1, State.ALIVE, List.of(), next, ring, sweep, groups);
     }
 
     public MemberRecord with(RingVersion next) {
-        return new MemberRecord(store, life, refutation, state, accusers, profile, next, sweep, groups);
+        return new MemberRecord(diskId, generation, refutation, state, accusers, profile, next, sweep, groups);
     }
 
     public MemberRecord with(Sweep next) {
         return next.equals(sweep)
                 ? this
-                : new MemberRecord(store, life, refutation, state, accusers, profile, ring, next, groups);
+                : new MemberRecord(diskId, generation, refutation, state, accusers, profile, ring, next, groups);
     }
 
     public MemberRecord with(SyncedGroups next) {
         return next.equals(groups)
                 ? this
-                : new MemberRecord(store, life, refutation, state, accusers, profile, ring, sweep, next);
+                : new MemberRecord(diskId, generation, refutation, state, accusers, profile, ring, sweep, next);
     }
 
     private void requireSame(MemberRecord other) {
-        if (!store.equals(other.store)) {
-            throw new IllegalStateException("records of two stores: " + store + " and " + other.store);
+        if (!diskId.equals(other.diskId)) {
+            throw new IllegalStateException("records of two stores: " + diskId + " and " + other.diskId);
         }
     }
 }

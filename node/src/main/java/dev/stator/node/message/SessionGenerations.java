@@ -30,7 +30,7 @@ public record SessionGenerations(Generation own, Generation others) {
         return isOver(own, theirs.others) ? Optional.of(theirs.others) : Optional.empty();
     }
 
-    private static boolean isOver(Generation life, Generation latest) {
-        return !life.equals(Generation.UNKNOWN) && latest.isAfter(life);
+    private static boolean isOver(Generation generation, Generation latest) {
+        return !generation.equals(Generation.UNKNOWN) && latest.isAfter(generation);
     }
 }

@@ -5,12 +5,12 @@ package dev.stator.node.message;
  * begins with fewer groups than were told before it, the disk went back in time. Merging is commutative, associative
  * and idempotent.
  *
- * @param life the latest known life
+ * @param generation the latest known life
  * @param atStart how many groups there were when that life began
  * @param synced the highest count told in that life, always after the fsync that covers it
  * @param before the highest count ever told in earlier lives
  */
-public record SyncedGroups(Generation life, long atStart, long synced, long before) {
+public record SyncedGroups(Generation generation, long atStart, long synced, long before) {
     public static final SyncedGroups NONE = new SyncedGroups(Generation.UNKNOWN, 0, 0, 0);
 
     public SyncedGroups {
@@ -20,20 +20,20 @@ public record SyncedGroups(Generation life, long atStart, long synced, long befo
     }
 
     /** What a node says of itself when its life begins. */
-    public static SyncedGroups begun(Generation life, long atStart) {
-        return new SyncedGroups(life, atStart, atStart, 0);
+    public static SyncedGroups begun(Generation generation, long atStart) {
+        return new SyncedGroups(generation, atStart, atStart, 0);
     }
 
     public SyncedGroups synced(long now) {
-        return now <= synced ? this : new SyncedGroups(life, atStart, now, before);
+        return now <= synced ? this : new SyncedGroups(generation, atStart, now, before);
     }
 
     public SyncedGroups merge(SyncedGroups other) {
-        int order = life.compareTo(other.life);
+        int order = generation.compareTo(other.generation);
         SyncedGroups merged;
         if (order == 0) {
             merged = new SyncedGroups(
-                    life,
+                    generation,
                     Math.min(atStart, other.atStart),
                     Math.max(synced, other.synced),
                     Math.max(before, other.before));
@@ -41,7 +41,7 @@ public record SyncedGroups(Generation life, long atStart, long synced, long befo
             SyncedGroups later = order > 0 ? this : other;
             SyncedGroups earlier = order > 0 ? other : this;
             long most = Math.max(later.before, Math.max(earlier.before, earlier.synced));
-            merged = new SyncedGroups(later.life, later.atStart, later.synced, most);
+            merged = new SyncedGroups(later.generation, later.atStart, later.synced, most);
         }
         return merged.equals(this) ? this : merged;
     }
@@ -56,6 +56,6 @@ public record SyncedGroups(Generation life, long atStart, long synced, long befo
 
     /** The highest count that was heard of other lives than this one. */
     public long mostBeside(SyncedGroups heard) {
-        return heard.life.equals(life) ? heard.before : Math.max(heard.before, heard.synced);
+        return heard.generation.equals(generation) ? heard.before : Math.max(heard.before, heard.synced);
     }
 }

@@ -22,7 +22,7 @@ public final class TableDigest {
     public static TableDigest of(Iterable<MemberRecord> records) {
         int[] sums = new int[BUCKETS];
         for (MemberRecord record : records) {
-            sums[bucketOf(record.store())] += fingerprint(record);
+            sums[bucketOf(record.diskId())] += fingerprint(record);
         }
         return new TableDigest(sums);
     }
@@ -35,8 +35,8 @@ public final class TableDigest {
         return new TableDigest(sums.clone());
     }
 
-    public static int bucketOf(DiskId store) {
-        return (int) store.low() & BUCKETS - 1;
+    public static int bucketOf(DiskId diskId) {
+        return (int) diskId.low() & BUCKETS - 1;
     }
 
     public int sum(int bucket) {
@@ -61,9 +61,9 @@ public final class TableDigest {
         if (!record.isHeard()) {
             return 0;
         }
-        long mixed = mix(record.store().high(), record.store().low());
-        mixed = mix(mixed, record.life().counter());
-        mixed = mix(mixed, record.life().random());
+        long mixed = mix(record.diskId().high(), record.diskId().low());
+        mixed = mix(mixed, record.generation().counter());
+        mixed = mix(mixed, record.generation().random());
         mixed = mix(mixed, record.refutation());
         mixed = mix(mixed, stateCode(record.state()));
         for (DiskId accuser : record.accusers()) {

@@ -58,7 +58,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final Set<String> HARMLESS = Set.of("lock", FIRST_START, "store.new", "reserve", "lost+found");
 
     /** Files that only a store creates: a directory with one of them belongs to a store. */
-    private static final Set<String> OF_A_STORE = Set.of("db", "ring", "ring.previous", "boots", "synced", "manifest");
+    private static final Set<String> OWN_FILES = Set.of("db", "ring", "ring.previous", "boots", "synced", "manifest");
 
     /** The end of each message about a missing or damaged file. */
     static final String WHAT_TO_DO = "; the node has not changed its data; what to do: "
@@ -98,25 +98,25 @@ public final class DataDirectory implements AutoCloseable {
         Path directory = path.toAbsolutePath().normalize();
         boolean existed = Files.isDirectory(directory);
         Files.createDirectories(directory);
-        DurableFile store = new DurableFile(directory.resolve("store"));
-        if (!store.exists()) {
+        DurableFile identityFile = new DurableFile(directory.resolve("store"));
+        if (!identityFile.exists()) {
             requireUnused(directory);
         }
         FileChannel lock = locked(directory);
         try {
             DirectoryIdentity identity;
-            if (store.exists()) {
-                identity = read(store, directory);
+            if (identityFile.exists()) {
+                identity = read(identityFile, directory);
                 requireSame(identity, configured, directory);
             } else {
-                identity = new DirectoryIdentity(freshStoreId(), configured);
+                identity = new DirectoryIdentity(freshDiskId(), configured);
                 allowNewDatabase(directory);
-                store.replace(identity.encoded());
+                identityFile.replace(identity.encoded());
                 Path parent = directory.getParent();
                 if (!existed && parent != null) {
                     DurableFile.syncDirectory(parent);
                 }
-                log.info("created a data directory path={} storeId={}", directory, identity.storeId());
+                log.info("created a data directory path={} storeId={}", directory, identity.diskId());
             }
             return new DataDirectory(directory, lock, identity);
         } catch (IOException | RuntimeException e) {
@@ -131,7 +131,7 @@ public final class DataDirectory implements AutoCloseable {
                     .filter(name -> !HARMLESS.contains(name))
                     .sorted()
                     .toList();
-            if (others.stream().anyMatch(OF_A_STORE::contains)) {
+            if (others.stream().anyMatch(OWN_FILES::contains)) {
                 throw new DataDirectoryException(directory.resolve("store") + " is missing, but " + directory
                         + " holds the data of a node (found " + String.join(", ", others)
                         + "); the file never changes, so you can restore it from a backup of any age" + WHAT_TO_DO);
@@ -175,9 +175,9 @@ public final class DataDirectory implements AutoCloseable {
         return channel;
     }
 
-    private static DirectoryIdentity read(DurableFile store, Path directory) throws IOException {
+    private static DirectoryIdentity read(DurableFile identityFile, Path directory) throws IOException {
         try {
-            return DirectoryIdentity.decoded(store.read());
+            return DirectoryIdentity.decoded(identityFile.read());
         } catch (DataDirectoryException e) {
             throw new DataDirectoryException(
                     e.getMessage() + "; it never changes, so you can restore it from a backup of any age" + WHAT_TO_DO,
@@ -197,7 +197,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DiskId freshStoreId() {
+    private static DiskId freshDiskId() {
         SecureRandom random = new SecureRandom();
         return new DiskId(random.nextLong(), random.nextLong());
     }
@@ -223,8 +223,8 @@ public final class DataDirectory implements AutoCloseable {
                 .fileKey();
     }
 
-    public DiskId storeId() {
-        return identity.storeId();
+    public DiskId diskId() {
+        return identity.diskId();
     }
 
     public StoreSettings settings() {

@@ -15,7 +15,7 @@ import java.util.Map;
  * The content of the file {@code store}: the id of the store and its immutable settings. It is text, one line per
  * value, so that people can read it.
  */
-record DirectoryIdentity(DiskId storeId, StoreSettings settings) {
+record DirectoryIdentity(DiskId diskId, StoreSettings settings) {
     private static final String FORMAT = "stator data directory 1";
 
     /** Describes each setting that differs from {@code configured}, under its configuration key. */
@@ -32,7 +32,7 @@ record DirectoryIdentity(DiskId storeId, StoreSettings settings) {
     }
 
     byte[] encoded() {
-        StringBuilder text = new StringBuilder(FORMAT).append("\nstoreId=").append(storeId);
+        StringBuilder text = new StringBuilder(FORMAT).append("\nstoreId=").append(diskId);
         lines(settings)
                 .forEach((name, value) ->
                         text.append('\n').append(name).append('=').append(value));

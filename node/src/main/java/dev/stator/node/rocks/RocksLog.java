@@ -98,7 +98,8 @@ final class RocksLog implements CommitLog, AutoCloseable {
         try (WriteBatch skipGroups = new WriteBatch();
                 WriteOptions atOnce = new WriteOptions().setSync(true)) {
             skipGroups.put(GROUPS_KEY, groupsValue);
-            skipGroups.delete(Objects.requireNonNull(families.get(Family.NOTES)), NoteKey.of(RollbackGuard.DOUBT_NOTE));
+            skipGroups.delete(
+                    Objects.requireNonNull(families.get(Family.NOTES)), NoteKey.of(RollbackGuard.QUARANTINE_NOTE));
             database.write(atOnce, skipGroups);
         }
         mark.write(groups);

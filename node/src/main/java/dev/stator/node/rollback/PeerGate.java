@@ -65,9 +65,9 @@ public final class PeerGate {
         this.heard = heard;
     }
 
-    static Verdict ofReceived(Message message, boolean isInDoubt, boolean hasCompared) {
+    static Verdict ofReceived(Message message, boolean isQuarantined, boolean hasCompared) {
         boolean canBeRefused = message instanceof Request.ToReplica || message instanceof PartitionRequest;
-        if (isInDoubt) {
+        if (isQuarantined) {
             return canBeRefused ? Verdict.REFUSE : Verdict.DROP;
         } else if (hasCompared) {
             return Verdict.PASS;
@@ -75,8 +75,8 @@ public final class PeerGate {
         return message instanceof PartitionRequest ? Verdict.REFUSE : Verdict.HOLD;
     }
 
-    static Verdict ofSent(boolean isInDoubt, boolean hasCompared) {
-        if (isInDoubt) {
+    static Verdict ofSent(boolean isQuarantined, boolean hasCompared) {
+        if (isQuarantined) {
             return Verdict.DROP;
         }
         return hasCompared ? Verdict.PASS : Verdict.HOLD;
@@ -87,12 +87,12 @@ public final class PeerGate {
      *
      * @param epoch of this node's ring, 0 without one
      */
-    public void receive(DiskId from, Message message, boolean isInDoubt, long epoch) {
-        switch (ofReceived(message, isInDoubt, hasCompared.test(from))) {
+    public void receive(DiskId from, Message message, boolean isQuarantined, long epoch) {
+        switch (ofReceived(message, isQuarantined, hasCompared.test(from))) {
             case PASS -> heard.accept(from, message);
             case HOLD -> hold(from, false, message);
             case REFUSE -> {
-                if (!isInDoubt) {
+                if (!isQuarantined) {
                     askToCompare.accept(from);
                 }
                 refuse(from, message, epoch);
@@ -101,8 +101,8 @@ public final class PeerGate {
         }
     }
 
-    public void send(DiskId to, Message message, boolean isInDoubt) {
-        switch (ofSent(isInDoubt, hasCompared.test(to))) {
+    public void send(DiskId to, Message message, boolean isQuarantined) {
+        switch (ofSent(isQuarantined, hasCompared.test(to))) {
             case PASS -> ports.network().send(to, message);
             case HOLD -> hold(to, true, message);
             case REFUSE, DROP -> {}
@@ -132,12 +132,12 @@ public final class PeerGate {
     }
 
     /** That node may have compared by now. If so, its messages go on. */
-    public void review(DiskId store) {
-        if (held.isEmpty() || !hasCompared.test(store)) {
+    public void review(DiskId diskId) {
+        if (held.isEmpty() || !hasCompared.test(diskId)) {
             return;
         }
         List<Held> due = new ArrayList<>();
-        held.removeIf(one -> one.other().equals(store) && due.add(one));
+        held.removeIf(one -> one.other().equals(diskId) && due.add(one));
         Clock.Ticks now = ports.clock().monotonic();
         for (Held one : due) {
             heldBytes -= one.message().valueBytes();

@@ -36,15 +36,15 @@ final class RingGap {
     }
 
     /** A store that was removed by force has left without a step of its own. */
-    private static boolean hasLeft(RingState ring, DiskId store) {
-        return isIn(Member.State.LEFT, ring, store) && !ring.removed().contains(store);
+    private static boolean hasLeft(RingState ring, DiskId diskId) {
+        return isIn(Member.State.LEFT, ring, diskId) && !ring.removed().contains(diskId);
     }
 
-    private static boolean isActive(RingState ring, DiskId store) {
-        return isIn(Member.State.ACTIVE, ring, store);
+    private static boolean isActive(RingState ring, DiskId diskId) {
+        return isIn(Member.State.ACTIVE, ring, diskId);
     }
 
-    private static boolean isIn(Member.State state, RingState ring, DiskId store) {
-        return ring.member(store).filter(member -> member.state() == state).isPresent();
+    private static boolean isIn(Member.State state, RingState ring, DiskId diskId) {
+        return ring.member(diskId).filter(member -> member.state() == state).isPresent();
     }
 }

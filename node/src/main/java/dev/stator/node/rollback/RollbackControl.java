@@ -11,7 +11,7 @@ public interface RollbackControl {
      * Notes the acceptance if {@code store} is this node and in doubt. {@code then} runs once that is durable, or
      * refused. A repeated acceptance counts once.
      */
-    void accept(DiskId store, Consumer<Acceptance> then);
+    void accept(DiskId diskId, Consumer<Acceptance> then);
 
     sealed interface Acceptance {
         /**

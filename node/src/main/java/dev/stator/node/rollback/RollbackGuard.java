@@ -34,21 +34,21 @@ public final class RollbackGuard {
     /** Called on shard 0's loop; must not block. */
     public interface Events {
         /** The disk seems to have gone back in time. */
-        void inDoubt(String reason);
+        void quarantine(String reason);
 
         /** The node found its doubt while it served, and has written it to disk: the process must restart in doubt. */
-        void mustBeginInDoubt(String reason);
+        void mustBeginQuarantined(String reason);
     }
 
     /** The note with the reason why a node is in doubt. It is deleted when a person accepts the loss. */
-    public static final String DOUBT_NOTE = "kernel.doubt";
+    public static final String QUARANTINE_NOTE = "kernel.doubt";
 
     /** The note with the groups of other members. */
     static final String HEARD = "kernel.groups";
 
     private static final long KEEP_FIRST_MILLIS = 5_000;
     private static final long KEEP_MILLIS = 20_000;
-    private static final int STORE_BYTES = 60;
+    private static final int MEMBER_BYTES = 60;
     private static final int REASON_BYTES_MAX = 1_000;
 
     private final Timers timers;
@@ -74,7 +74,7 @@ public final class RollbackGuard {
         return isCleared;
     }
 
-    public boolean isInDoubt() {
+    public boolean isQuarantined() {
         return reason != null;
     }
 
@@ -87,7 +87,7 @@ public final class RollbackGuard {
     public void start(Membership gossip, Runnable then) {
         membership = gossip;
         notes.read(
-                DOUBT_NOTE,
+                QUARANTINE_NOTE,
                 note -> notes.read(HEARD, heard -> {
                     kept = heard.map(RollbackGuard::decoded).orElse(Map.of());
                     gossip.remember(kept);
@@ -97,7 +97,7 @@ public final class RollbackGuard {
                             disk.synced(),
                             known.isPresent() || disk.lost().isPresent());
                     if (known.isPresent()) {
-                        doubt(known.get());
+                        quarantine(known.get());
                     } else if (disk.lost().isPresent()) {
                         found(disk.lost().get());
                     }
@@ -131,19 +131,19 @@ public final class RollbackGuard {
 
     private void found(String why, boolean mustRestart) {
         isCleared = false;
-        doubt(why);
+        quarantine(why);
         byte[] bytes = why.getBytes(StandardCharsets.UTF_8);
         byte[] value = bytes.length > REASON_BYTES_MAX ? Arrays.copyOf(bytes, REASON_BYTES_MAX) : bytes;
-        notes.write(DOUBT_NOTE, value, () -> {
+        notes.write(QUARANTINE_NOTE, value, () -> {
             if (mustRestart) {
-                events.mustBeginInDoubt(why);
+                events.mustBeginQuarantined(why);
             }
         });
     }
 
-    private void doubt(String why) {
+    private void quarantine(String why) {
         reason = why;
-        events.inDoubt(why);
+        events.quarantine(why);
     }
 
     private void keepHeard() {
@@ -159,11 +159,11 @@ public final class RollbackGuard {
     }
 
     static byte[] encoded(Map<DiskId, SyncedGroups> heard) {
-        ByteSink sink = new ByteSink(STORE_BYTES * heard.size() + 10).varint(heard.size());
-        heard.forEach((store, groups) -> sink.int64(store.high())
-                .int64(store.low())
-                .varint(groups.life().counter())
-                .int64(groups.life().random())
+        ByteSink sink = new ByteSink(MEMBER_BYTES * heard.size() + 10).varint(heard.size());
+        heard.forEach((diskId, groups) -> sink.int64(diskId.high())
+                .int64(diskId.low())
+                .varint(groups.generation().counter())
+                .int64(groups.generation().random())
                 .varint(groups.atStart())
                 .varint(groups.synced())
                 .varint(groups.before()));
@@ -174,9 +174,9 @@ public final class RollbackGuard {
         ByteSource source = new ByteSource(bytes);
         Map<DiskId, SyncedGroups> heard = new TreeMap<>();
         for (long left = source.varint(); left > 0; left--) {
-            DiskId store = new DiskId(source.int64(), source.int64());
-            Generation life = new Generation(source.varint(), source.int64());
-            heard.put(store, new SyncedGroups(life, source.varint(), source.varint(), source.varint()));
+            DiskId diskId = new DiskId(source.int64(), source.int64());
+            Generation generation = new Generation(source.varint(), source.int64());
+            heard.put(diskId, new SyncedGroups(generation, source.varint(), source.varint(), source.varint()));
         }
         return heard;
     }

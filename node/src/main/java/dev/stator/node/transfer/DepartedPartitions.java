@@ -134,7 +134,7 @@ final class DepartedPartitions {
         boolean isNoted = note.stage() == PartitionNote.Stage.LEFT;
         boolean isGivenUp = note.isOf(version(partition) - 1);
         boolean isDue = isHurried() || isNoted && now - note.since() >= keptMillis;
-        if (isGivenUp || isDue && !isOwnerInDoubt(partition)) {
+        if (isGivenUp || isDue && !isOwnerQuarantined(partition)) {
             nextCheck.remove(partition);
             records.drop(partition, List.of(PartitionNote.NONE.change(partition)), Storage.Progress.UNWATCHED);
             empty.put(partition, version(partition));
@@ -146,7 +146,7 @@ final class DepartedPartitions {
         nextCheck.put(partition, clock.monotonic().plusMillis(Math.min(AGAIN_MILLIS, keptMillis)));
     }
 
-    private boolean isOwnerInDoubt(int partition) {
+    private boolean isOwnerQuarantined(int partition) {
         ClusterView now = view;
         return now != null
                 && now.ring().placement(partition).owners().stream()

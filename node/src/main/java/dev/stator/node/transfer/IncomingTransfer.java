@@ -195,13 +195,13 @@ final class IncomingTransfer {
         }
     }
 
-    private boolean isRemoved(DiskId store) {
-        return view.ring().removed().contains(store);
+    private boolean isRemoved(DiskId diskId) {
+        return view.ring().removed().contains(diskId);
     }
 
     private List<DiskId> otherOwners() {
         List<DiskId> others = new ArrayList<>(placement.owners());
-        others.removeIf(store -> store.equals(move.from()) || isRemoved(store));
+        others.removeIf(diskId -> diskId.equals(move.from()) || isRemoved(diskId));
         return others;
     }
 
@@ -224,7 +224,7 @@ final class IncomingTransfer {
     private Optional<DiskId> nextSource() {
         List<DiskId> sources = isRemoved(move.from()) ? otherOwners() : List.of(move.from());
         return sources.stream()
-                .filter(store -> !copied.contains(store) && view.isReachable(store))
+                .filter(diskId -> !copied.contains(diskId) && view.isReachable(diskId))
                 .findFirst();
     }
 

@@ -77,9 +77,9 @@ record PartitionNote(
                 .varint(placementVersion)
                 .varint(since);
         sink.varint(copied.size());
-        copied.forEach(store -> sink.int64(store.high()).int64(store.low()));
+        copied.forEach(diskId -> sink.int64(diskId.high()).int64(diskId.low()));
         sink.int8(source.isPresent() ? 1 : 0);
-        source.ifPresent(store -> sink.int64(store.high()).int64(store.low()));
+        source.ifPresent(diskId -> sink.int64(diskId.high()).int64(diskId.low()));
         sink.int8(after.isPresent() ? 1 : 0);
         after.ifPresent(key -> sink.sized(key.bytes()));
         return new Change.PutNote(name(partition), sink.toByteArray());

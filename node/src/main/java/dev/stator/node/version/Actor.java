@@ -20,8 +20,8 @@ public record Actor(long incarnation, long seq) implements Comparable<Actor> {
 
     @Override
     public int compareTo(Actor other) {
-        int byLife = Long.compareUnsigned(incarnation, other.incarnation);
-        return byLife != 0 ? byLife : Long.compareUnsigned(seq, other.seq);
+        int byGeneration = Long.compareUnsigned(incarnation, other.incarnation);
+        return byGeneration != 0 ? byGeneration : Long.compareUnsigned(seq, other.seq);
     }
 
     @Override

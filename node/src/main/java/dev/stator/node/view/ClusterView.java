@@ -33,70 +33,73 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
     }
 
     /** A removed node is gone for ever, even if it still owns partitions until others have taken its place. */
-    public Standing standing(DiskId store) {
-        return ring.removed().contains(store) ? Standing.GONE : exceptions.getOrDefault(store, Standing.GOOD);
+    public Standing standing(DiskId diskId) {
+        return ring.removed().contains(diskId) ? Standing.GONE : exceptions.getOrDefault(diskId, Standing.GOOD);
     }
 
-    public Liveness liveness(DiskId store) {
-        return store.equals(self) ? Liveness.ALIVE : standing(store).liveness();
+    public Liveness liveness(DiskId diskId) {
+        return diskId.equals(self) ? Liveness.ALIVE : standing(diskId).liveness();
     }
 
     /** Is the node likely to answer? Such nodes are asked first. */
-    public boolean isReachable(DiskId store) {
-        return store.equals(self) || standing(store).isReachable();
+    public boolean isReachable(DiskId diskId) {
+        return diskId.equals(self) || standing(diskId).isReachable();
     }
 
     /** Can a put count on the node? Not if it is dead, removed, in doubt or full, or has left. A suspect is usable. */
-    public boolean isUsable(DiskId store) {
-        return (store.equals(self) ? disk(store).takesWrites() : standing(store).isUsable()) && isAdmitted(store);
+    public boolean isUsable(DiskId diskId) {
+        return (diskId.equals(self)
+                        ? disk(diskId).takesWrites()
+                        : standing(diskId).isUsable())
+                && isAdmitted(diskId);
     }
 
     /** Can a delete count on the node? Full disks still take deletes (PROTOCOL §5). */
-    public boolean isUsableForDeletes(DiskId store) {
-        return (store.equals(self)
-                        ? disk(store).takesDeletes()
-                        : standing(store).isUsableForDeletes())
-                && isAdmitted(store);
+    public boolean isUsableForDeletes(DiskId diskId) {
+        return (diskId.equals(self)
+                        ? disk(diskId).takesDeletes()
+                        : standing(diskId).isUsableForDeletes())
+                && isAdmitted(diskId);
     }
 
     /** Does the disk have so much room that hints go to this node first (PROTOCOL §5)? */
-    public boolean hasAmpleRoom(DiskId store) {
-        return disk(store) == DiskState.OK;
+    public boolean hasAmpleRoom(DiskId diskId) {
+        return disk(diskId) == DiskState.OK;
     }
 
     /** Does the node coordinate puts, by its disk state? If not, it answers NOT_ME (PROTOCOL rule 8). */
-    public boolean coordinatesPuts(DiskId store) {
-        return disk(store).compareTo(DiskState.SCARCE) < 0;
+    public boolean coordinatesPuts(DiskId diskId) {
+        return disk(diskId).compareTo(DiskState.SCARCE) < 0;
     }
 
     /** Is the node alive but much slower than its peers? Such nodes are asked last. */
-    public boolean isSlow(DiskId store) {
-        return standing(store).isSlow();
+    public boolean isSlow(DiskId diskId) {
+        return standing(diskId).isSlow();
     }
 
     /**
      * Do the marks of slow nodes among {@code stores} count? Not if more than half are marked: there is no fast
      * majority to compare them with, and the few others would get all requests.
      */
-    public boolean slowMarksCount(Collection<DiskId> stores) {
+    public boolean slowMarksCount(Collection<DiskId> disks) {
         int slow = 0;
         if (!exceptions.isEmpty()) {
-            for (DiskId store : stores) {
-                slow += isSlow(store) ? 1 : 0;
+            for (DiskId diskId : disks) {
+                slow += isSlow(diskId) ? 1 : 0;
             }
         }
-        return 2 * slow <= stores.size();
+        return 2 * slow <= disks.size();
     }
 
-    public DiskState disk(DiskId store) {
-        return standing(store).disk();
+    public DiskState disk(DiskId diskId) {
+        return standing(diskId).disk();
     }
 
-    private boolean isAdmitted(DiskId store) {
-        Member member = ring.members().get(store);
+    private boolean isAdmitted(DiskId diskId) {
+        Member member = ring.members().get(diskId);
         return member != null
                 && member.state() != Member.State.LEFT
-                && !ring.removed().contains(store);
+                && !ring.removed().contains(diskId);
     }
 
     public Placement placementOf(Key key) {
@@ -125,15 +128,15 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
     }
 
     /** Returns the other nodes: first those in reach, the nearest first, then slow ones, then all others. */
-    public List<DiskId> othersByReach(List<DiskId> stores, ToIntFunction<DiskId> roundTripMillis) {
-        List<DiskId> order = new ArrayList<>(stores.size());
+    public List<DiskId> othersByReach(List<DiskId> disks, ToIntFunction<DiskId> roundTripMillis) {
+        List<DiskId> order = new ArrayList<>(disks.size());
         List<DiskId> slow = new ArrayList<>(0);
         List<DiskId> outOfReach = new ArrayList<>(0);
-        boolean slowMarksCount = slowMarksCount(stores);
-        for (DiskId store : stores) {
-            if (!store.equals(self)) {
-                boolean isSlow = slowMarksCount && isSlow(store);
-                (!isReachable(store) ? outOfReach : isSlow ? slow : order).add(store);
+        boolean slowMarksCount = slowMarksCount(disks);
+        for (DiskId diskId : disks) {
+            if (!diskId.equals(self)) {
+                boolean isSlow = slowMarksCount && isSlow(diskId);
+                (!isReachable(diskId) ? outOfReach : isSlow ? slow : order).add(diskId);
             }
         }
         List<DiskId> all = NearestFirst.order(order, roundTripMillis);
@@ -142,15 +145,15 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
         return all;
     }
 
-    public ClusterView with(DiskId store, Standing standing) {
-        if (standing(store).equals(standing)) {
+    public ClusterView with(DiskId diskId, Standing standing) {
+        if (standing(diskId).equals(standing)) {
             return this;
         }
         Map<DiskId, Standing> next = new HashMap<>(exceptions);
         if (standing.equals(Standing.GOOD)) {
-            next.remove(store);
+            next.remove(diskId);
         } else {
-            next.put(store, standing);
+            next.put(diskId, standing);
         }
         return new ClusterView(self, ring, next, isClockOff);
     }

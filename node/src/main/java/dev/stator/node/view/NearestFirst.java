@@ -17,18 +17,18 @@ final class NearestFirst {
 
     private NearestFirst() {}
 
-    static List<DiskId> order(List<DiskId> stores, ToIntFunction<DiskId> roundTripMillis) {
-        List<DiskId> order = new ArrayList<>(stores.size());
-        List<DiskId> rest = stores;
+    static List<DiskId> order(List<DiskId> disks, ToIntFunction<DiskId> roundTripMillis) {
+        List<DiskId> order = new ArrayList<>(disks.size());
+        List<DiskId> rest = disks;
         while (!rest.isEmpty()) {
             int nearest = Integer.MAX_VALUE;
-            for (DiskId store : rest) {
-                nearest = Math.min(nearest, roundTripMillis.applyAsInt(store));
+            for (DiskId diskId : rest) {
+                nearest = Math.min(nearest, roundTripMillis.applyAsInt(diskId));
             }
             double limit = Math.max(NEAR_MILLIS, ALIKE * nearest);
             List<DiskId> farther = new ArrayList<>(0);
-            for (DiskId store : rest) {
-                (roundTripMillis.applyAsInt(store) <= limit ? order : farther).add(store);
+            for (DiskId diskId : rest) {
+                (roundTripMillis.applyAsInt(diskId) <= limit ? order : farther).add(diskId);
             }
             rest = farther;
         }

@@ -52,7 +52,7 @@ final class GossipCodec {
         sink.int64(gossip.id());
         writeRecord(gossip.sender(), sink);
         if (gossip instanceof Gossip.PingRequest request) {
-            Hello.writeStore(request.target(), sink);
+            Hello.writeDiskId(request.target(), sink);
         } else if (gossip instanceof Gossip.Digest digest) {
             for (int bucket = 0; bucket < TableDigest.BUCKETS; bucket++) {
                 sink.int32(digest.digest().sum(bucket));
@@ -72,7 +72,7 @@ final class GossipCodec {
         MemberRecord sender = readRecord(source);
         return switch (type) {
             case PING -> new Gossip.Ping(id, sender, readRecords(source));
-            case PING_REQUEST -> new Gossip.PingRequest(id, Hello.readStore(source), sender, readRecords(source));
+            case PING_REQUEST -> new Gossip.PingRequest(id, Hello.readDiskId(source), sender, readRecords(source));
             case ACK -> new Gossip.Ack(id, sender, readRecords(source), source.int64());
             case NACK -> new Gossip.Nack(id, sender, readRecords(source));
             case DIGEST -> {
@@ -101,40 +101,43 @@ final class GossipCodec {
     }
 
     private static void writeRecord(MemberRecord record, ByteSink sink) {
-        Hello.writeStore(record.store(), sink);
-        sink.varint(record.life().counter()).int64(record.life().random()).varint(record.refutation());
+        Hello.writeDiskId(record.diskId(), sink);
+        sink.varint(record.generation().counter())
+                .int64(record.generation().random())
+                .varint(record.refutation());
         sink.int8(STATES.indexOf(record.state()));
-        sink.list(record.accusers(), accuser -> Hello.writeStore(accuser, sink));
+        sink.list(record.accusers(), accuser -> Hello.writeDiskId(accuser, sink));
         Hello.writeEndpoint(record.profile().endpoint(), sink);
         sink.int8(DISKS.indexOf(record.profile().disk()));
         sink.varint(record.ring().epoch()).int64(record.ring().hash());
         sink.varint(record.sweep().adopted()).varint(record.sweep().drained());
         SyncedGroups groups = record.groups();
-        sink.varint(groups.life().counter()).int64(groups.life().random());
+        sink.varint(groups.generation().counter()).int64(groups.generation().random());
         sink.varint(groups.atStart()).varint(groups.synced()).varint(groups.before());
     }
 
     private static MemberRecord readRecord(ByteSource source) {
-        DiskId store = Hello.readStore(source);
-        Generation life = new Generation(source.varint(), source.int64());
+        DiskId diskId = Hello.readDiskId(source);
+        Generation generation = new Generation(source.varint(), source.int64());
         long refutation = source.varint();
         MemberRecord.State state = source.oneOf(STATES);
-        List<DiskId> accusers = source.list(Byte.MAX_VALUE, Hello::readStore);
+        List<DiskId> accusers = source.list(Byte.MAX_VALUE, Hello::readDiskId);
         Profile profile = new Profile(Hello.readEndpoint(source), source.oneOf(DISKS));
         RingVersion ring = new RingVersion(source.varint(), source.int64());
         Sweep sweep = new Sweep(source.varint(), source.varint());
-        return new MemberRecord(store, life, refutation, state, accusers, profile, ring, sweep, readGroups(source));
+        return new MemberRecord(
+                diskId, generation, refutation, state, accusers, profile, ring, sweep, readGroups(source));
     }
 
     private static SyncedGroups readGroups(ByteSource source) {
-        Generation life = new Generation(source.varint(), source.int64());
+        Generation generation = new Generation(source.varint(), source.int64());
         long atStart = source.varint();
         long synced = source.varint();
         if (synced < atStart) {
             throw new MalformedBytesException(
                     "a node has synced " + synced + " groups, fewer than the first " + atStart);
         }
-        return new SyncedGroups(life, atStart, synced, source.varint());
+        return new SyncedGroups(generation, atStart, synced, source.varint());
     }
 
     private static List<MemberRecord> readRecords(ByteSource source) {

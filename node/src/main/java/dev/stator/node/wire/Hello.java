@@ -16,7 +16,7 @@ import dev.stator.ring.Endpoint;
  * @param session 64 random bits that identify the connection
  * @param shard the caller's shard, to which all keys and requests of this connection belong
  * @param endpoint the address at which other nodes reach the caller
- * @param lives the lives of both stores, as the caller knows them
+ * @param generations the lives of both stores, as the caller knows them
  */
 record Hello(
         int protocol,
@@ -26,7 +26,7 @@ record Hello(
         long session,
         int shard,
         Endpoint endpoint,
-        SessionGenerations lives) {
+        SessionGenerations generations) {
     static final int PROTOCOL = 2;
 
     static final int CLUSTER_ID_MAX_BYTES = 256;
@@ -36,10 +36,10 @@ record Hello(
 
     void write(ByteSink sink) {
         sink.varint(protocol).text(clusterId);
-        writeStore(from, sink);
-        writeStore(to, sink);
+        writeDiskId(from, sink);
+        writeDiskId(to, sink);
         writeEndpoint(endpoint, sink.int64(session).varint(shard));
-        writeLives(lives, sink);
+        writeGenerations(generations, sink);
     }
 
     /** @throws MalformedBytesException for bytes that are no hello, and for a hello of another protocol */
@@ -52,12 +52,12 @@ record Hello(
             return new Hello(
                     protocol,
                     source.text(CLUSTER_ID_MAX_BYTES),
-                    readStore(source),
-                    readStore(source),
+                    readDiskId(source),
+                    readDiskId(source),
                     source.int64(),
                     source.count(SHARD_MAX),
                     readEndpoint(source),
-                    readLives(source));
+                    readGenerations(source));
         } catch (IllegalArgumentException e) {
             throw new MalformedBytesException("no hello: " + e.getMessage(), e);
         }
@@ -71,29 +71,29 @@ record Hello(
         return new Endpoint(source.text(HOST_MAX_BYTES), source.count(PORT_MAX), source.count(PORT_MAX));
     }
 
-    static void writeStore(DiskId store, ByteSink sink) {
-        sink.int64(store.high()).int64(store.low());
+    static void writeDiskId(DiskId diskId, ByteSink sink) {
+        sink.int64(diskId.high()).int64(diskId.low());
     }
 
-    static DiskId readStore(ByteSource source) {
+    static DiskId readDiskId(ByteSource source) {
         return new DiskId(source.int64(), source.int64());
     }
 
-    static void writeLives(SessionGenerations lives, ByteSink sink) {
-        writeLife(lives.own(), sink);
-        writeLife(lives.others(), sink);
+    static void writeGenerations(SessionGenerations generations, ByteSink sink) {
+        writeGeneration(generations.own(), sink);
+        writeGeneration(generations.others(), sink);
     }
 
-    static SessionGenerations readLives(ByteSource source) {
-        return new SessionGenerations(readLife(source), readLife(source));
+    static SessionGenerations readGenerations(ByteSource source) {
+        return new SessionGenerations(readGeneration(source), readGeneration(source));
     }
 
-    static void writeLife(Generation life, ByteSink sink) {
-        sink.varint(life.counter()).int64(life.random());
+    static void writeGeneration(Generation generation, ByteSink sink) {
+        sink.varint(generation.counter()).int64(generation.random());
     }
 
     /** @throws MalformedBytesException for a negative boot counter */
-    static Generation readLife(ByteSource source) {
+    static Generation readGeneration(ByteSource source) {
         long counter = source.varint();
         if (counter < 0) {
             throw new MalformedBytesException("a boot counter of " + Long.toUnsignedString(counter));

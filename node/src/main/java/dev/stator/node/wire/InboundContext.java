@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * The parts of the node that inbound connections call.
  *
  * @param loops the loops of the shards, in order; a connection runs on the loop of the caller's shard
- * @param lives the lives that this node knows, to compare with the caller's
+ * @param generations the lives that this node knows, to compare with the caller's
  * @param callers receives each accepted hello and the address that it came from, on any loop
  * @param bugs receives what the kernel throws at a message, before the connection closes
  */
@@ -25,7 +25,7 @@ record InboundContext(
         Inbox inbox,
         RingControl ring,
         RollbackControl rollback,
-        GenerationControl lives,
+        GenerationControl generations,
         BiConsumer<Hello, SocketAddress> callers,
         Sessions sessions,
         Thread.UncaughtExceptionHandler bugs) {

@@ -145,7 +145,7 @@ final class InboundSession extends ByteToMessageDecoder {
         }
         long ageMillis = age.of(reader.stampMillis(), readMillis);
         if (type == Frames.PING) {
-            pong(ctx, from, Hello.readLives(body));
+            pong(ctx, from, Hello.readGenerations(body));
         } else if (MessageCodec.isData(type) && ageMillis > ageMillisMax) {
             wire.count(WireEvent.DROPPED_OLD);
         } else {
@@ -154,15 +154,15 @@ final class InboundSession extends ByteToMessageDecoder {
     }
 
     private void pong(ChannelHandlerContext ctx, Hello from, SessionGenerations theirs) {
-        SessionGenerations own = node.lives().lives(from.from());
-        own.news(theirs).ifPresent(node.lives()::heardOfOwn);
+        SessionGenerations own = node.generations().generations(from.from());
+        own.news(theirs).ifPresent(node.generations()::heardOfOwn);
         Optional<Refusal> refusal = Refusal.of(own, theirs);
         if (refusal.isPresent()) {
             refuse(ctx, from.from().toString(), refusal.get());
             return;
         }
         FrameWriter pong = new FrameWriter();
-        Hello.writeLives(own, pong.begin(Frames.PONG, wire.nowMillis()));
+        Hello.writeGenerations(own, pong.begin(Frames.PONG, wire.nowMillis()));
         pong.writeTo(ctx.channel());
     }
 
@@ -207,7 +207,7 @@ final class InboundSession extends ByteToMessageDecoder {
         Optional<Refusal> refusal;
         try {
             hello = Hello.read(body);
-            own = node.lives().lives(hello.from());
+            own = node.generations().generations(hello.from());
             refusal = isCertified
                     ? Refusal.of(hello, wire.self(), node.removed(), own)
                     : Optional.of(new Refusal(
@@ -218,7 +218,7 @@ final class InboundSession extends ByteToMessageDecoder {
             return;
         }
         if (refusal.isEmpty() || refusal.get().reason() == Refusal.Reason.LIFE) { // the caller's identity is proven
-            own.news(hello.lives()).ifPresent(node.lives()::heardOfOwn);
+            own.news(hello.generations()).ifPresent(node.generations()::heardOfOwn);
         }
         if (refusal.isPresent()) {
             refuse(ctx, hello.from().toString(), refusal.get());
@@ -262,8 +262,8 @@ final class InboundSession extends ByteToMessageDecoder {
     private void welcome(ChannelHandlerContext ctx, Hello hello) {
         node.sessions().opened(hello.from(), hello.shard(), ctx.channel());
         FrameWriter frame = new FrameWriter();
-        SessionGenerations lives = node.lives().lives(hello.from());
-        new Welcome(wire.self().id(), hello.session(), lives, MessageCodec.LEVEL, SILENCE_MILLIS_MAX)
+        SessionGenerations generations = node.generations().generations(hello.from());
+        new Welcome(wire.self().id(), hello.session(), generations, MessageCodec.LEVEL, SILENCE_MILLIS_MAX)
                 .write(frame.begin(Frames.WELCOME, wire.nowMillis()));
         closeAfterSilence(ctx, SILENCE_MILLIS_MAX);
         frame.writeTo(ctx.channel());

@@ -102,7 +102,7 @@ public final class Internode implements AutoCloseable {
      * @param ringControl receives the rings that the operator publishes, and knows the addresses of stores and the
      *     removed ones
      * @param rollback receives the operator's decision to accept a rollback
-     * @param lifeControl knows the lives of stores
+     * @param generationControl knows the lives of stores
      * @return the bound address, with the real port if the requested one was 0; fails when the address cannot be bound
      */
     public CompletionStage<InetSocketAddress> start(
@@ -110,10 +110,10 @@ public final class Internode implements AutoCloseable {
             Inbox to,
             RingControl ringControl,
             RollbackControl rollback,
-            GenerationControl lifeControl) {
+            GenerationControl generationControl) {
         List<EventLoop> loops = shards.stream().map(PeerConnections::loop).toList();
         InboundContext started =
-                new InboundContext(loops, to, ringControl, rollback, lifeControl, this::called, sessions, bugs);
+                new InboundContext(loops, to, ringControl, rollback, generationControl, this::called, sessions, bugs);
         node = Optional.of(started);
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
         ChannelFuture binding = new InternodeServer(wire, started).bind(address, group, transport, serverTls);
@@ -137,8 +137,8 @@ public final class Internode implements AutoCloseable {
         shards.get(0).loop().execute(() -> shards.get(0).neighbours(neighbours));
     }
 
-    void lost(DiskId store) {
-        onEachShard(shard -> shard.check(store));
+    void lost(DiskId diskId) {
+        onEachShard(shard -> shard.check(diskId));
     }
 
     void served(long nowMillis) {
@@ -162,30 +162,30 @@ public final class Internode implements AutoCloseable {
         return clientTls.get();
     }
 
-    Optional<Endpoint> endpointOf(DiskId store) {
-        return node.flatMap(started -> started.ring().endpointOf(store))
-                .or(() -> Optional.ofNullable(callers.get(store)).map(Caller::endpoint));
+    Optional<Endpoint> endpointOf(DiskId diskId) {
+        return node.flatMap(started -> started.ring().endpointOf(diskId))
+                .or(() -> Optional.ofNullable(callers.get(diskId)).map(Caller::endpoint));
     }
 
     /** The address that a store last called from, which may be newer than the one in DNS. */
-    Optional<InetAddress> heardAt(DiskId store) {
-        return Optional.ofNullable(callers.get(store)).flatMap(Caller::address);
+    Optional<InetAddress> heardAt(DiskId diskId) {
+        return Optional.ofNullable(callers.get(diskId)).flatMap(Caller::address);
     }
 
-    void reachable(DiskId store, boolean reachable) {
-        node.ifPresent(started -> started.inbox().reachable(store, reachable));
+    void reachable(DiskId diskId, boolean reachable) {
+        node.ifPresent(started -> started.inbox().reachable(diskId, reachable));
     }
 
-    void refused(DiskId store, Reply refusal) {
-        node.ifPresent(started -> started.inbox().receive(store, refusal));
+    void refused(DiskId diskId, Reply refusal) {
+        node.ifPresent(started -> started.inbox().receive(diskId, refusal));
     }
 
-    SessionGenerations lives(DiskId other) {
-        return node.map(started -> started.lives().lives(other)).orElse(SessionGenerations.NONE);
+    SessionGenerations generations(DiskId other) {
+        return node.map(started -> started.generations().generations(other)).orElse(SessionGenerations.NONE);
     }
 
     void heardOfOwn(Generation later) {
-        node.ifPresent(started -> started.lives().heardOfOwn(later));
+        node.ifPresent(started -> started.generations().heardOfOwn(later));
     }
 
     private void called(Hello hello, SocketAddress from) {

@@ -171,16 +171,16 @@ final class OutboundSession extends ByteToMessageDecoder {
         if (type == Frames.PONG) {
             measure();
             unansweredPings = 0;
-            isLatestLife(ctx, Hello.readLives(body));
+            isLatestGeneration(ctx, Hello.readGenerations(body));
         } else if (type == Frames.REFUSED) {
             refused(ctx, Refusal.read(body));
         } else if (type == Frames.WELCOME && !isOpen) {
             Welcome welcome = Welcome.read(body);
-            if (!welcome.store().equals(hello.to()) || welcome.session() != hello.session()) {
+            if (!welcome.diskId().equals(hello.to()) || welcome.session() != hello.session()) {
                 wire.count(WireEvent.REFUSED_STORE);
-                problem = "answered by disk ID " + welcome.store();
+                problem = "answered by disk ID " + welcome.diskId();
                 ctx.close();
-            } else if (isLatestLife(ctx, welcome.lives())) {
+            } else if (isLatestGeneration(ctx, welcome.generations())) {
                 isOpen = true;
                 level = welcome.level();
                 silenceMillisMax = welcome.silenceMillisMax();
@@ -211,8 +211,8 @@ final class OutboundSession extends ByteToMessageDecoder {
      * Whether the called store is in the latest life that this node knows. If not, closes the connection; the store
      * learns of its later life from the hello or the pings of this node.
      */
-    private boolean isLatestLife(ChannelHandlerContext ctx, SessionGenerations theirs) {
-        SessionGenerations own = internode.lives(hello.to());
+    private boolean isLatestGeneration(ChannelHandlerContext ctx, SessionGenerations theirs) {
+        SessionGenerations own = internode.generations(hello.to());
         own.news(theirs).ifPresent(internode::heardOfOwn);
         Optional<Refusal> refusal = Refusal.of(own, theirs);
         refusal.ifPresent(why -> {

@@ -270,7 +270,7 @@ final class Peer implements DialTurns.Dialler {
                 ThreadLocalRandom.current().nextLong(),
                 connections.shard(),
                 self.endpoint(),
-                internode.lives(id));
+                internode.generations(id));
         OutboundSession dialled = new OutboundSession(hello, this, internode);
         session = dialled;
         dialled.connect(connections.bootstrap(), address).addListener(done -> {
@@ -409,7 +409,8 @@ final class Peer implements DialTurns.Dialler {
             wire.count(WireEvent.PONG_MISSED);
             ended("two pings were not answered");
         } else {
-            Hello.writeLives(internode.lives(id), connections.frames().begin(Frames.PING, now));
+            Hello.writeGenerations(
+                    internode.generations(id), connections.frames().begin(Frames.PING, now));
             enqueue(connections.frames(), true);
         }
     }

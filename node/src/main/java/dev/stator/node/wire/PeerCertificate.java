@@ -38,7 +38,7 @@ public record PeerCertificate(List<String> uris) {
     }
 
     /** Whether its owner may publish rings. */
-    boolean isOperator(LocalNode store) {
-        return uris.contains(store.operatorUri());
+    boolean isOperator(LocalNode local) {
+        return uris.contains(local.operatorUri());
     }
 }

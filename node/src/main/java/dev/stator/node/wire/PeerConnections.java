@@ -85,32 +85,32 @@ final class PeerConnections implements Network {
         }
     }
 
-    private Peer peer(DiskId store) {
-        return peers.computeIfAbsent(store, unknown -> new Peer(store, this, internode));
+    private Peer peer(DiskId diskId) {
+        return peers.computeIfAbsent(diskId, unknown -> new Peer(diskId, this, internode));
     }
 
     /** Connects to these stores, stays connected, and reports to the node which of them can be reached. */
-    void neighbours(Set<DiskId> stores) {
+    void neighbours(Set<DiskId> disks) {
         if (!isClosed) {
-            stores.forEach(this::peer);
+            disks.forEach(this::peer);
             List<DiskId> all = new ArrayList<>(peers.keySet());
             Collections.shuffle(all); // or all nodes would dial the same one first
-            all.forEach(store -> peer(store).setNeighbour(stores.contains(store)));
+            all.forEach(diskId -> peer(diskId).setNeighbour(disks.contains(diskId)));
         }
     }
 
     /** Only the first shard dials for this, since it reports for all. */
     @Override
-    public void check(DiskId store) {
-        Peer peer = shard == 0 && !isClosed ? peer(store) : peers.get(store);
+    public void check(DiskId diskId) {
+        Peer peer = shard == 0 && !isClosed ? peer(diskId) : peers.get(diskId);
         if (peer != null && (shard == 0 || peer.isOpen())) {
             attempt(peer, peer::check);
         }
     }
 
     /** The store has called this node, so it is alive: ends the wait for the next dial. */
-    void heardFrom(DiskId store) {
-        Peer peer = peers.get(store);
+    void heardFrom(DiskId diskId) {
+        Peer peer = peers.get(diskId);
         if (peer != null) {
             attempt(peer, peer::wakeUp);
         }

@@ -49,9 +49,9 @@ record Refusal(Reason reason, String detail, Generation later) {
      * Why {@code self} refuses this hello; empty when it accepts.
      *
      * @param removed the stores that the ring has removed
-     * @param lives the lives of both stores, as {@code self} knows them
+     * @param generations the lives of both stores, as {@code self} knows them
      */
-    static Optional<Refusal> of(Hello hello, LocalNode self, Set<DiskId> removed, SessionGenerations lives) {
+    static Optional<Refusal> of(Hello hello, LocalNode self, Set<DiskId> removed, SessionGenerations generations) {
         if (!hello.clusterId().equals(self.clusterId())) {
             return Optional.of(
                     new Refusal(Reason.CLUSTER, "this is cluster " + self.clusterId() + ", not " + hello.clusterId()));
@@ -69,12 +69,13 @@ record Refusal(Reason reason, String detail, Generation later) {
         if (removed.contains(hello.from())) {
             return Optional.of(new Refusal(Reason.REMOVED, "the ring has removed disk ID " + hello.from()));
         }
-        return of(lives, hello.lives());
+        return of(generations, hello.generations());
     }
 
     /** Why a store that knows {@code lives} refuses one that knows {@code theirs}; empty when it accepts. */
-    static Optional<Refusal> of(SessionGenerations lives, SessionGenerations theirs) {
-        return lives.refusal(theirs)
+    static Optional<Refusal> of(SessionGenerations generations, SessionGenerations theirs) {
+        return generations
+                .refusal(theirs)
                 .map(later -> new Refusal(
                         Reason.LIFE, "generation " + theirs.own() + " is superseded by generation " + later, later));
     }
@@ -82,14 +83,14 @@ record Refusal(Reason reason, String detail, Generation later) {
     void write(ByteSink sink) {
         sink.int8(REASONS.indexOf(reason)).text(detail);
         if (reason == Reason.LIFE) {
-            Hello.writeLife(later, sink);
+            Hello.writeGeneration(later, sink);
         }
     }
 
     static Refusal read(ByteSource source) {
         Reason reason = source.oneOf(REASONS);
         String detail = source.text(DETAIL_MAX_BYTES);
-        Generation later = reason == Reason.LIFE ? Hello.readLife(source) : Generation.UNKNOWN;
+        Generation later = reason == Reason.LIFE ? Hello.readGeneration(source) : Generation.UNKNOWN;
         source.finish();
         return new Refusal(reason, detail, later);
     }

@@ -142,14 +142,14 @@ final class RingApi extends SimpleChannelInboundHandler<FullHttpRequest> {
             notAllowed(ctx, "PUT", method);
             return;
         }
-        DiskId store;
+        DiskId diskId;
         try {
-            store = DiskId.parse(new String(body, StandardCharsets.US_ASCII).strip());
+            diskId = DiskId.parse(new String(body, StandardCharsets.US_ASCII).strip());
         } catch (IllegalArgumentException e) {
             refuse(ctx, HttpResponseStatus.BAD_REQUEST, "the body must be this node's disk ID");
             return;
         }
-        node.rollback().accept(store, acceptance -> ctx.executor().execute(() -> accepted(ctx, acceptance)));
+        node.rollback().accept(diskId, acceptance -> ctx.executor().execute(() -> accepted(ctx, acceptance)));
     }
 
     private static void accepted(ChannelHandlerContext ctx, RollbackControl.Acceptance acceptance) {

@@ -7,13 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The inbound connections, one per shard of each other store: a new one replaces the old one. Any thread. */
 final class Sessions {
-    private record Caller(DiskId store, int shard) {}
+    private record Caller(DiskId diskId, int shard) {}
 
     private final Map<Caller, Channel> open = new ConcurrentHashMap<>();
 
     /** Registers a connection and closes the previous one of the same shard. */
-    void opened(DiskId store, int shard, Channel channel) {
-        Channel before = open.put(new Caller(store, shard), channel);
+    void opened(DiskId diskId, int shard, Channel channel) {
+        Channel before = open.put(new Caller(diskId, shard), channel);
         if (before != null && before != channel) {
             before.close();
         }
@@ -23,7 +23,7 @@ final class Sessions {
         open.values().forEach(Channel::close);
     }
 
-    void closed(DiskId store, int shard, Channel channel) {
-        open.remove(new Caller(store, shard), channel);
+    void closed(DiskId diskId, int shard, Channel channel) {
+        open.remove(new Caller(diskId, shard), channel);
     }
 }

@@ -12,16 +12,20 @@ import dev.stator.ring.DiskId;
  * @param level the {@link MessageCodec#LEVEL} of the called node
  * @param silenceMillisMax how long the called node keeps a connection on which nothing arrives
  */
-record Welcome(DiskId store, long session, SessionGenerations lives, int level, int silenceMillisMax) {
+record Welcome(DiskId diskId, long session, SessionGenerations generations, int level, int silenceMillisMax) {
     void write(ByteSink sink) {
-        Hello.writeStore(store, sink);
-        Hello.writeLives(lives, sink.int64(session));
+        Hello.writeDiskId(diskId, sink);
+        Hello.writeGenerations(generations, sink.int64(session));
         sink.varint(level).varint(silenceMillisMax);
     }
 
     static Welcome read(ByteSource source) {
         return new Welcome(
-                Hello.readStore(source), source.int64(), Hello.readLives(source), appended(source), appended(source));
+                Hello.readDiskId(source),
+                source.int64(),
+                Hello.readGenerations(source),
+                appended(source),
+                appended(source));
     }
 
     private static int appended(ByteSource source) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class PurgeDecisionTest {
     private static final Actor ACTOR = new Actor(1, 1);
-    private static final DiskId STORE = new DiskId(0, 1);
+    private static final DiskId DISK_ID = new DiskId(0, 1);
     private static final AgeLimits LIMITS = new AgeLimits(1_000, 5_000);
 
     /**
@@ -61,10 +61,10 @@ class PurgeDecisionTest {
         Placement placement = new Placement(
                 3,
                 phase,
-                List.of(STORE),
+                List.of(DISK_ID),
                 phase == Placement.Phase.STABLE
                         ? Optional.empty()
-                        : Optional.of(new Placement.Move(STORE, new DiskId(0, 2))));
+                        : Optional.of(new Placement.Move(DISK_ID, new DiskId(0, 2))));
 
         assertThat(PurgeDecision.of(new StoredRecord(state(live), null, mark), placement, LIMITS, drained))
                 .isEqualTo(expected);

@@ -53,7 +53,9 @@ class ForwardDecisionTest {
 
     private static String text(Step step) {
         if (step instanceof Step.Send send) {
-            return (char) send.to().store().low() + (send.isSecond() ? " second" : "") + (send.isLast() ? " last" : "");
+            return (char) send.to().diskId().low()
+                    + (send.isSecond() ? " second" : "")
+                    + (send.isLast() ? " last" : "");
         }
         return step instanceof Step.End end ? end.outcome().toString() : "wait";
     }

@@ -19,16 +19,16 @@ class PutDecisionTest {
     @Test
     void acksCountOwnersOnceAndOtherNodesNever() {
         for (int factor = 1; factor <= 5; factor++) {
-            List<DiskId> owners = stores(factor);
+            List<DiskId> owners = disks(factor);
             for (int required = 1; required <= factor; required++) {
                 for (int acks = 0; acks < 1 << (factor + 1); acks++) {
                     PutDecision decision = new PutDecision(required, false, Placement.stable(1, owners), Set.of());
                     int ownersAcked = 0;
-                    for (int store = 0; store <= factor; store++) { // the last store owns nothing
-                        if ((acks >> store & 1) == 1) {
-                            decision.add(new DiskId(1, store));
-                            decision.add(new DiskId(1, store));
-                            ownersAcked += store < factor ? 1 : 0;
+                    for (int diskId = 0; diskId <= factor; diskId++) { // the last store owns nothing
+                        if ((acks >> diskId & 1) == 1) {
+                            decision.add(new DiskId(1, diskId));
+                            decision.add(new DiskId(1, diskId));
+                            ownersAcked += diskId < factor ? 1 : 0;
                         }
                     }
 
@@ -98,17 +98,17 @@ class PutDecisionTest {
                 true,
                 new Placement(7, Placement.Phase.JOINT, List.of(ONE, TWO, X), Optional.of(new Placement.Move(X, Y))),
                 Set.of());
-        for (DiskId store : acked) {
-            decision.add(store);
+        for (DiskId diskId : acked) {
+            decision.add(diskId);
         }
         return decision.isEnough(true);
     }
 
-    private static List<DiskId> stores(int count) {
-        List<DiskId> stores = new ArrayList<>();
+    private static List<DiskId> disks(int count) {
+        List<DiskId> disks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            stores.add(new DiskId(1, i));
+            disks.add(new DiskId(1, i));
         }
-        return stores;
+        return disks;
     }
 }

@@ -35,7 +35,7 @@ class BatchTest extends BothVersions {
     private static final String PUT = "{'op':'put','key':'first','value':'bWlsaw=='}";
 
     private static HttpRequest.Builder post(String body) {
-        return doors.request("/v1/batch").POST(BodyPublishers.ofString(body.replace('\'', '"')));
+        return servers.request("/v1/batch").POST(BodyPublishers.ofString(body.replace('\'', '"')));
     }
 
     private static HttpRequest.Builder batch(String... operations) {
@@ -61,7 +61,7 @@ class BatchTest extends BothVersions {
     }
 
     private CompletableFuture<HttpResponse<String>> begin(HttpRequest.Builder request) {
-        return doors.client(version).sendAsync(request.build(), BodyHandlers.ofString());
+        return servers.client(version).sendAsync(request.build(), BodyHandlers.ofString());
     }
 
     private static List<JsonNode> notRun(JsonNode results) {
@@ -72,7 +72,7 @@ class BatchTest extends BothVersions {
 
     @Test
     void resultsAreInTheOrderOfTheOperations() throws Exception {
-        doors.gateway().reads(ScriptedGateway.siblings("milk", "bread"));
+        servers.gateway().reads(ScriptedGateway.siblings("milk", "bread"));
 
         JsonNode results = results(batch(PUT, "{'op':'get','keyBase64':'/3g='}", "{'op':'delete','key':'c'}"));
 
@@ -80,7 +80,7 @@ class BatchTest extends BothVersions {
                 .containsExactly(204, 300, 204);
         assertThat(results.get(1).get("versions").findValuesAsText("value"))
                 .containsExactlyInAnyOrder("bWlsaw==", "YnJlYWQ=");
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of(new byte[] {(byte) 0xff, 'x'}));
         assertThat(results(batch())).isEmpty();
@@ -99,12 +99,12 @@ class BatchTest extends BothVersions {
     @ParameterizedTest
     @MethodSource("reads")
     void getEndsAsItsSingleRequest(ReadOutcome outcome) throws Exception {
-        doors.gateway().reads(outcome);
+        servers.gateway().reads(outcome);
 
         JsonNode results = results(batch("{'op':'get','key':'a'}", "{'op':'get','key':'a','ifNoneMatch':'*'}"));
 
         assertSame(results.get(0), send("GET", "/v1/keys/a"));
-        assertSame(results.get(1), send(doors.request("/v1/keys/a").header("if-none-match", "*")));
+        assertSame(results.get(1), send(servers.request("/v1/keys/a").header("if-none-match", "*")));
     }
 
     static Stream<WriteOutcome> writes() {
@@ -121,7 +121,7 @@ class BatchTest extends BothVersions {
     @ParameterizedTest
     @MethodSource("writes")
     void writeEndsAsItsSingleRequest(WriteOutcome outcome) throws Exception {
-        doors.gateway().writes(outcome);
+        servers.gateway().writes(outcome);
 
         JsonNode results = results(batch(PUT, "{'op':'delete','key':'a'}"));
 
@@ -144,31 +144,31 @@ class BatchTest extends BothVersions {
 
     @Test
     void putIsTheSameWriteAsItsSingleRequest() throws Exception {
-        String context = doors.tokens().of(Key.of("a"), ScriptedGateway.holding("tea", "text/plain"));
+        String context = servers.tokens().of(Key.of("a"), ScriptedGateway.holding("tea", "text/plain"));
 
         results(batch("{'op':'put','key':'a','value':'bWlsaw==','contentType':'text/plain','ttl':'90s','writeId':'w1',"
                 + "'ifMatch':'\\'abc\\'','context':'" + context + "'}"));
-        send(doors.request("/v1/keys/a")
+        send(servers.request("/v1/keys/a")
                 .headers("content-type", "text/plain", "stator-ttl", "90s", "stator-write-id", "w1")
                 .headers("if-match", "\"abc\"", "stator-context", context)
                 .PUT(BodyPublishers.ofString("milk")));
 
-        ClientWrite batched = doors.gateway().writes().get(0).write();
+        ClientWrite batched = servers.gateway().writes().get(0).write();
         assertThat(batched)
                 .usingRecursiveComparison()
-                .isEqualTo(doors.gateway().writes().get(1).write());
+                .isEqualTo(servers.gateway().writes().get(1).write());
         assertThat(TtlParameter.in(batched.contentType())).isEqualTo(90_000);
         assertThat(batched.condition()).isNotEqualTo(Condition.NONE);
     }
 
     @Test
     void repeatedDeleteLeavesATombstone() throws Exception {
-        doors.gateway().writes(new WriteOutcome.NothingToDelete(2));
+        servers.gateway().writes(new WriteOutcome.NothingToDelete(2));
 
         results(batch("{'op':'delete','key':'a','writeId':'w','retry':true}", "{'op':'delete','key':'b'}"));
         results(batch("{'op':'delete','key':'c','writeId':'w'}").header("stator-retry", "true"));
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .map(ScriptedGateway.Written::write)
                 .filteredOn(write -> write.context().equals(Optional.of(CausalContext.OF_NO_VERSION)))
                 .map(ClientWrite::key)
@@ -180,7 +180,7 @@ class BatchTest extends BothVersions {
     void base64IsReadAsProgramsWriteIt(String value) throws Exception {
         results(batch("{'op':'PUT','key':'a','keyBase64':null,'context':null,'value':'" + value + "'}"));
 
-        assertThat(doors.gateway().writes().get(0).write().bytes()).containsExactly(0xfb, 0xff, 0xbf, 0xfb);
+        assertThat(servers.gateway().writes().get(0).write().bytes()).containsExactly(0xfb, 0xff, 0xbf, 0xfb);
     }
 
     @Test
@@ -188,10 +188,10 @@ class BatchTest extends BothVersions {
         String text = "{\"operations\":[\r\n{\"op\":\"get\",\"key\":\"\u00e9\"}]}\r\n";
 
         for (byte[] body : List.of(("\ufeff" + text).getBytes(UTF_8), text.getBytes(UTF_16))) {
-            results(doors.request("/v1/batch").POST(BodyPublishers.ofByteArray(body)));
+            results(servers.request("/v1/batch").POST(BodyPublishers.ofByteArray(body)));
         }
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of("\u00e9"), Key.of("\u00e9"));
     }
@@ -289,7 +289,7 @@ class BatchTest extends BothVersions {
     private JsonNode assertRefused(HttpRequest.Builder request, int status) throws Exception {
         JsonNode problem = assertProblem(send(request), status);
         assertThat(problem.get("outcome").asText()).isEqualTo("not-applied");
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
         return problem;
     }
 
@@ -308,12 +308,12 @@ class BatchTest extends BothVersions {
 
         assertThat(results.findValuesAsText("status")).containsExactly("413", "204");
         assertThat(results.get(0).get("outcome").asText()).isEqualTo("not-applied");
-        assertThat(doors.gateway().writes()).hasSize(1);
+        assertThat(servers.gateway().writes()).hasSize(1);
     }
 
     @Test
     void batchesGiveTheirMemoryBack() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("m".repeat(4_000), "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding("m".repeat(4_000), "text/plain"));
 
         for (int i = 0; i < 17; i++) { // each budget has room for 16 of them at most
             assertProblem(send(batch(many(999, "'op':'get'"), "{}")), 400);
@@ -324,7 +324,7 @@ class BatchTest extends BothVersions {
 
     @Test
     void getsThatDoNotFitIntoTheAnswerAreNotRun() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("m".repeat(1 << 20), "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding("m".repeat(1 << 20), "text/plain"));
 
         JsonNode results = results(batch(many(999, "'op':'get'"), PUT));
 
@@ -333,12 +333,12 @@ class BatchTest extends BothVersions {
                 .hasSize(994)
                 .allMatch(result -> result.get("status").asInt() == 503);
         assertThat(results.get(999).get("status").asInt()).isEqualTo(204);
-        assertThat(doors.gateway().gets()).hasSize(BatchRun.AT_ONCE_MAX + 5);
+        assertThat(servers.gateway().gets()).hasSize(BatchRun.AT_ONCE_MAX + 5);
     }
 
     @Test
     void oneKeyMayExceedTheLimitOfTheAnswer() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("m".repeat(7 << 20), "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding("m".repeat(7 << 20), "text/plain"));
 
         assertThat(results(batch(many(2, "'op':'get'"))).findValuesAsText("status"))
                 .containsExactly("200", "503");
@@ -346,37 +346,37 @@ class BatchTest extends BothVersions {
 
     @Test
     void writeDoesNotOvertakeAGetOfItsKeyThatWasNotRun() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("m".repeat(4 << 20), "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding("m".repeat(4 << 20), "text/plain"));
         String get = "{'op':'get','key':'first'}";
 
         assertThat(notRun(results(batch(get, get, PUT)))).hasSize(2);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void overloadEndsTheBatch() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+        servers.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
 
         JsonNode results = results(batch(many(100, "'op':'delete'")));
 
-        assertThat(doors.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
+        assertThat(servers.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
         assertThat(notRun(results)).hasSize(100 - BatchRun.AT_ONCE_MAX);
         assertThat(results.findValuesAsText("outcome")).hasSize(100).containsOnly("not-applied");
     }
 
     @Test
     void operationsOnOneKeyRunInTheirOrder() throws Exception {
-        doors.gateway().hold();
+        servers.gateway().hold();
         var answer = begin(batch(PUT, "{'op':'get','key':'first'}", "{'op':'get','key':'other'}"));
-        doors.gateway().awaitHeld();
-        doors.settle();
+        servers.gateway().awaitHeld();
+        servers.settle();
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of("other"));
 
         for (int i = 0; i < 3; i++) {
-            doors.gateway().release();
+            servers.gateway().release();
         }
         assertThat(results(answer.get()).findValuesAsText("status")).containsExactly("204", "404", "404");
     }
@@ -385,17 +385,17 @@ class BatchTest extends BothVersions {
     @ValueSource(strings = {"stator-timeout", "stator-deadline"})
     void noOperationBeginsAfterTheTimeOfTheBatch(String header) throws Exception {
         results(batch(many(100, "'op':'get'"))); // opens the connection, and loads the classes
-        doors.gateway().hold();
+        servers.gateway().hold();
         String time = header.equals("stator-timeout") ? "700ms" : Long.toString(System.currentTimeMillis() + 700);
         var answer = begin(batch(many(100, "'op':'delete'")).header(header, time));
-        doors.gateway().awaitHeld();
+        servers.gateway().awaitHeld();
 
         Thread.sleep(700);
         for (int i = 0; i < BatchRun.AT_ONCE_MAX; i++) {
-            doors.gateway().release();
+            servers.gateway().release();
         }
 
         assertThat(notRun(results(answer.get()))).hasSize(100 - BatchRun.AT_ONCE_MAX);
-        assertThat(doors.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
+        assertThat(servers.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
     }
 }

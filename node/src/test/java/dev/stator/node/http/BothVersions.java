@@ -23,28 +23,28 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(HttpClient.Version.class)
 abstract class BothVersions {
     @AutoClose
-    static TestServers doors;
+    static TestServers servers;
 
     @Parameter
     HttpClient.Version version = HttpClient.Version.HTTP_1_1;
 
     @BeforeAll
     static void open(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory);
+        servers = TestServers.open(directory);
     }
 
     @BeforeEach
     void forget() {
-        doors.forget();
+        servers.forget();
     }
 
     final HttpResponse<String> send(String method, String path) throws Exception {
-        return send(doors.request(path).method(method, BodyPublishers.noBody()));
+        return send(servers.request(path).method(method, BodyPublishers.noBody()));
     }
 
     /** Sends the request, and checks that docs/openapi.yaml describes the answer. */
     final HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
-        HttpResponse<String> answer = doors.client(version).send(request.build(), BodyHandlers.ofString());
+        HttpResponse<String> answer = servers.client(version).send(request.build(), BodyHandlers.ofString());
         assertThat(OpenApiFile.violations(answer))
                 .as("%s: %s", answer, answer.body())
                 .isEmpty();

@@ -34,36 +34,36 @@ class ClientGoneTest {
     private static final int LONG = 200_000;
 
     @AutoClose
-    private TestServers doors;
+    private TestServers servers;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory);
+        servers = TestServers.open(directory);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {10, LONG})
     void answerToADisconnectedClientIsDropped(int length) throws Exception {
-        doors.gateway().reads(holding("x".repeat(length), "text/plain"));
-        doors.gateway().hold();
-        try (RawConnection leaving = doors.connect()) {
+        servers.gateway().reads(holding("x".repeat(length), "text/plain"));
+        servers.gateway().hold();
+        try (RawConnection leaving = servers.connect()) {
             leaving.send(get("a") + get("b"));
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
         }
         awaitNoConnection();
 
         assertThatCode(this::releaseOnLoop).doesNotThrowAnyException();
-        assertThat(doors.gateway().gets()).as("the second get is dropped").hasSize(1);
+        assertThat(servers.gateway().gets()).as("the second get is dropped").hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {10, LONG})
     void answerToACancelledStreamIsDropped(int length) throws Exception {
-        doors.gateway().reads(holding("x".repeat(length), "text/plain"));
-        doors.gateway().hold();
-        try (RawHttp2 client = doors.connectHttp2()) {
+        servers.gateway().reads(holding("x".repeat(length), "text/plain"));
+        servers.gateway().hold();
+        try (RawHttp2 client = servers.connectHttp2()) {
             client.get(1, "/v1/keys/a");
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
             client.cancel(1);
             client.get(3, "/v1/store");
             client.read(3);
@@ -77,14 +77,14 @@ class ClientGoneTest {
 
     @Test
     void clientThatDisconnectsDuringItsAnswerAffectsNoOther() throws Exception {
-        doors.gateway().reads(holding("x".repeat(8 << 20), "text/plain"));
-        try (RawConnection leaving = doors.connect()) {
+        servers.gateway().reads(holding("x".repeat(8 << 20), "text/plain"));
+        try (RawConnection leaving = servers.connect()) {
             leaving.send(get("a"));
             assertThat(leaving.readStatusLine()).contains("200");
         }
         awaitNoConnection();
 
-        try (RawConnection other = doors.connect()) {
+        try (RawConnection other = servers.connect()) {
             assertThat(other.send(get("b")).read().status()).isEqualTo(200);
         }
     }
@@ -96,11 +96,11 @@ class ClientGoneTest {
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, withoutBytes, new Actor(1, 1))
                 .state();
-        doors.gateway().reads(state);
-        doors.gateway().hold();
-        try (RawConnection client = doors.connect()) {
+        servers.gateway().reads(state);
+        servers.gateway().hold();
+        try (RawConnection client = servers.connect()) {
             client.send(get("a"));
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
 
             assertThatCode(this::releaseOnLoop).doesNotThrowAnyException();
 
@@ -116,11 +116,11 @@ class ClientGoneTest {
 
     @Test
     void outcomeOfAWriteIsDroppedAfterItsClientHasDisconnected() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
-        doors.gateway().hold();
-        try (RawConnection leaving = doors.connect()) {
+        servers.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+        servers.gateway().hold();
+        try (RawConnection leaving = servers.connect()) {
             leaving.send("PUT /v1/keys/a HTTP/1.1\r\nHost: cart\r\nContent-Length: 1\r\n\r\nx");
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
         }
         awaitNoConnection();
 
@@ -130,8 +130,8 @@ class ClientGoneTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 40_000})
     void clientThatDisconnectedDuringAPauseIsNeverTakenAsWaiting(int length) throws Exception {
-        doors.gateway().hold();
-        RawConnection leaving = doors.connect();
+        servers.gateway().hold();
+        RawConnection leaving = servers.connect();
         leaving.send("GET /v1/store HTTP/1.1\r\nHost: cart\r\n\r\n").read();
 
         pauseLoopAfter(() -> leaving.send("PUT /v1/keys/a HTTP/1.1\r\nHost: cart\r\nContent-Length: " + length
@@ -139,14 +139,14 @@ class ClientGoneTest {
                 .closeAtOnce());
 
         assertThat(checkedClientOfWrite(0)).isEmpty();
-        assertThat(doors.gateway().writes().get(0).unseenMillis().orElse(Long.MAX_VALUE))
+        assertThat(servers.gateway().writes().get(0).unseenMillis().orElse(Long.MAX_VALUE))
                 .isGreaterThan(ClientWrite.UNSEEN_MILLIS_MAX);
     }
 
     @Test
     void resetGivesUpOnlyTheWriteOfItsStream() throws Exception {
-        doors.gateway().hold();
-        try (RawHttp2 client = doors.connectHttp2()) {
+        servers.gateway().hold();
+        try (RawHttp2 client = servers.connectHttp2()) {
             pauseLoopAfter(() -> {
                 client.delete(1, "/v1/keys/a");
                 client.delete(3, "/v1/keys/b");
@@ -165,10 +165,10 @@ class ClientGoneTest {
 
     @Test
     void http2ClientOfAWaitingWriteMustAnswerAPing() throws Exception {
-        doors.gateway().hold();
-        try (RawHttp2 client = doors.connectHttp2()) {
+        servers.gateway().hold();
+        try (RawHttp2 client = servers.connectHttp2()) {
             client.delete(1, "/v1/keys/a");
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
             pauseLoopAfter(() -> {});
 
             Future<OptionalLong> answered = check(0);
@@ -186,7 +186,7 @@ class ClientGoneTest {
 
     /** The client acts while the server's loop stands still, for longer than a write may go on unchecked. */
     private void pauseLoopAfter(Sending client) throws Exception {
-        doors.onLoop(() -> {
+        servers.onLoop(() -> {
             client.send();
             TimeUnit.MILLISECONDS.sleep(2 * ClientWrite.UNSEEN_MILLIS_MAX);
             return true;
@@ -194,12 +194,12 @@ class ClientGoneTest {
     }
 
     private OptionalLong checkedClientOfWrite(int index) throws Exception {
-        doors.gateway().awaitHeld();
+        servers.gateway().awaitHeld();
         return check(index).get(20, TimeUnit.SECONDS);
     }
 
     private Future<OptionalLong> check(int index) {
-        Requester client = doors.gateway().writes().get(index).client();
+        Requester client = servers.gateway().writes().get(index).client();
         CompletableFuture<OptionalLong> unseen = new CompletableFuture<>();
         client.check(() -> unseen.complete(client.unseenMillis()));
         return unseen;
@@ -207,17 +207,17 @@ class ClientGoneTest {
 
     private void releaseOnLoop() throws Exception {
         Callable<Boolean> release = () -> {
-            doors.gateway().release();
+            servers.gateway().release();
             return true;
         };
-        doors.onLoop(release);
+        servers.onLoop(release);
     }
 
     private void awaitNoConnection() throws InterruptedException {
-        while (doors.connections() > 0) {
-            doors.settle();
+        while (servers.connections() > 0) {
+            servers.settle();
         }
-        doors.settle();
+        servers.settle();
     }
 
     private static String get(String key) {

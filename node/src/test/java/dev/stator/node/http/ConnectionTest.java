@@ -22,30 +22,30 @@ class ConnectionTest {
     private static final String HOST = "Host: cart\r\n";
     private static final int LIMIT = TestServers.MAX_VALUE_BYTES;
 
-    private final TestServers doors;
+    private final TestServers servers;
     private RawConnection connection;
 
     ConnectionTest(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory);
-        connection = doors.connect();
+        servers = TestServers.open(directory);
+        connection = servers.connect();
     }
 
     @BeforeEach
     void connect() throws Exception {
-        doors.forget();
+        servers.forget();
         connection.close();
-        connection = doors.connect();
+        connection = servers.connect();
     }
 
     @AfterAll
     void close() throws Exception {
         connection.close();
-        doors.close();
+        servers.close();
     }
 
     @Test
     void answersHaveTheOrderOfTheirRequests() throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
 
         connection.send("PUT /v1/keys/a HTTP/1.1\r\n" + HOST + "Content-Length: 1\r\n\r\nx" + get("/v1/keys/b")
                 + "HEAD /v1/keys/c HTTP/1.1\r\n" + HOST + "\r\n" + get("/v1/store") + get("/v1/nothing"));
@@ -68,16 +68,16 @@ class ConnectionTest {
 
     @Test
     void connectionHandlesOneRequestAtATime() throws Exception {
-        doors.gateway().hold();
+        servers.gateway().hold();
         connection.send(get("/v1/keys/a") + get("/v1/keys/b"));
 
-        doors.gateway().awaitHeld();
-        doors.settle();
-        assertThat(doors.gateway().gets()).hasSize(1);
+        servers.gateway().awaitHeld();
+        servers.settle();
+        assertThat(servers.gateway().gets()).hasSize(1);
 
-        doors.gateway().release();
+        servers.gateway().release();
         assertThat(connection.read().status()).isEqualTo(404);
-        doors.gateway().release();
+        servers.gateway().release();
         assertThat(connection.read().status()).isEqualTo(404);
     }
 
@@ -87,7 +87,7 @@ class ConnectionTest {
         connection.send("GET ").send(target).send(" HTTP/1.1\r\n" + HOST + "\r\n");
         connection.read();
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of("caf\u00e9/\u4e16"));
     }
@@ -105,7 +105,7 @@ class ConnectionTest {
             })
     void badPercentEncodingIsRefused(String path) throws Exception {
         assertThat(connection.send(get(path)).read().status()).isEqualTo(400);
-        assertThat(doors.gateway().gets()).isEmpty();
+        assertThat(servers.gateway().gets()).isEmpty();
     }
 
     @Test
@@ -114,7 +114,7 @@ class ConnectionTest {
 
         connection.read();
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of("a"));
     }
@@ -189,7 +189,7 @@ class ConnectionTest {
         assertThat(answer.header("content-type")).isEqualTo("application/problem+json");
         assertThat(answer.body()).contains("\"outcome\":\"not-applied\"");
         assertThat(connection.isClosedByPeer()).isTrue();
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
@@ -205,7 +205,7 @@ class ConnectionTest {
     void targetsAndHeadersHaveLimits() throws Exception {
         assertThat(connection.send(get("/v1/keys/" + "k".repeat(9_000))).read().status())
                 .isEqualTo(414);
-        try (RawConnection other = doors.connect()) {
+        try (RawConnection other = servers.connect()) {
             String long1 = "X: " + "y".repeat(40_000) + "\r\n";
             assertThat(other.send("GET /v1/store HTTP/1.1\r\n" + HOST + long1 + "\r\n")
                             .read()
@@ -235,7 +235,7 @@ class ConnectionTest {
         assertThat(connection.send(get("/v1/store")).read().status())
                 .as("the server skips the rest of the body")
                 .isEqualTo(200);
-        assertThat(doors.gateway().writes()).hasSize(1);
+        assertThat(servers.gateway().writes()).hasSize(1);
     }
 
     @Test
@@ -301,27 +301,27 @@ class ConnectionTest {
 
     @Test
     void continueFollowsEarlierAnswers() throws Exception {
-        doors.gateway().hold();
+        servers.gateway().hold();
         connection.send(get("/v1/keys/a") + put("b", 4, "Expect: 100-continue\r\n"));
 
-        doors.gateway().awaitHeld();
-        doors.settle();
-        doors.gateway().release();
+        servers.gateway().awaitHeld();
+        servers.settle();
+        servers.gateway().release();
 
         assertThat(connection.read().status()).isEqualTo(404);
         assertThat(connection.read().status()).isEqualTo(100);
         connection.send("milk");
-        doors.gateway().release();
+        servers.gateway().release();
         assertThat(connection.read().status()).isEqualTo(204);
     }
 
     @Test
     void bodyThatIsSentEarlyGetsNoContinue() throws Exception {
-        doors.gateway().hold();
+        servers.gateway().hold();
         connection.send(get("/v1/keys/a") + put("b", 4, "Expect: 100-continue\r\n") + "milk");
 
         for (int status : new int[] {404, 204}) {
-            doors.gateway().release();
+            servers.gateway().release();
             assertThat(connection.read().status()).isEqualTo(status);
         }
     }
@@ -355,7 +355,7 @@ class ConnectionTest {
 
     @Test
     void httpWithoutTlsIsAnsweredInPlainText() throws Exception {
-        try (RawConnection plain = doors.connectPlain()) {
+        try (RawConnection plain = servers.connectPlain()) {
             RawConnection.Response answer = plain.send(get("/v1/store")).read();
 
             assertThat(answer.status()).isEqualTo(400);
@@ -365,8 +365,8 @@ class ConnectionTest {
     }
 
     private String onlyValue() {
-        assertThat(doors.gateway().writes()).hasSize(1);
-        return new String(doors.gateway().writes().get(0).write().bytes(), StandardCharsets.UTF_8);
+        assertThat(servers.gateway().writes()).hasSize(1);
+        return new String(servers.gateway().writes().get(0).write().bytes(), StandardCharsets.UTF_8);
     }
 
     private static String get(String path) {

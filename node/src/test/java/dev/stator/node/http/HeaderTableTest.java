@@ -44,7 +44,7 @@ class HeaderTableTest extends BothVersions {
         JsonNode problem = assertProblem(sendWith(method, name, value), 400);
 
         assertThat(problem.get("detail").asText()).containsIgnoringCase(name);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -72,7 +72,8 @@ class HeaderTableTest extends BothVersions {
 
     @Test
     void bodyOfADeleteIsNamed() throws Exception {
-        HttpResponse<String> answer = send(doors.request("/v1/keys/a").method("DELETE", BodyPublishers.ofString("{}")));
+        HttpResponse<String> answer =
+                send(servers.request("/v1/keys/a").method("DELETE", BodyPublishers.ofString("{}")));
 
         assertThat(header(answer, "stator-ignored")).isEqualTo("body");
     }
@@ -98,7 +99,7 @@ class HeaderTableTest extends BothVersions {
     void quotedStarIsAStar(String name, Condition.Test test) throws Exception {
         sendWith("PUT", name, "\"*\"");
 
-        assertThat(doors.gateway().writes().get(0).write().condition()).isEqualTo(new Condition(test, List.of()));
+        assertThat(servers.gateway().writes().get(0).write().condition()).isEqualTo(new Condition(test, List.of()));
     }
 
     @Test
@@ -107,7 +108,7 @@ class HeaderTableTest extends BothVersions {
 
         sendWith("PUT", "Stator-Expires", Long.toString(end));
 
-        assertThat(doors.gateway().writes().get(0).write().sibling(end - 5).expires())
+        assertThat(servers.gateway().writes().get(0).write().sibling(end - 5).expires())
                 .isEqualTo(end);
     }
 
@@ -116,7 +117,8 @@ class HeaderTableTest extends BothVersions {
         HttpResponse<String> answer = sendWith("PUT", "Stator-Expires", "2020-01-01T00:00:00Z", "Stator-Ttl", "1h");
 
         assertThat(header(answer, "stator-ignored")).isEqualTo("stator-expires");
-        assertThat(doors.gateway().writes().get(0).write().sibling(5).expires()).isEqualTo(3_600_005);
+        assertThat(servers.gateway().writes().get(0).write().sibling(5).expires())
+                .isEqualTo(3_600_005);
     }
 
     @Test
@@ -135,22 +137,22 @@ class HeaderTableTest extends BothVersions {
         JsonNode problem = assertProblem(sendWith("PUT", "Stator-Deadline", nodeTime), 503);
 
         assertThat(problem.get("outcome").asText()).isEqualTo("not-applied");
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void clientGivesUpAtItsDeadlineThoughItsConnectionIsOpen() throws Exception {
         sendWith("DELETE", "Stator-Deadline", "9999999999");
 
-        assertThat(doors.gateway().writes().get(0).client())
+        assertThat(servers.gateway().writes().get(0).client())
                 .extracting("deadline")
                 .isEqualTo(9_999_999_999_000L);
-        assertThat(doors.gateway().writes().get(0).unseenMillis()).isPresent();
+        assertThat(servers.gateway().writes().get(0).unseenMillis()).isPresent();
         assertThat(new DeadlineClient(Requester.LOCAL, 1).unseenMillis()).isEmpty();
     }
 
     private HttpResponse<String> sendWith(String method, String... headers) throws Exception {
-        return send(doors.request("/v1/keys/a")
+        return send(servers.request("/v1/keys/a")
                 .method(method, BodyPublishers.ofString(method.equals("PUT") ? "abc" : ""))
                 .headers(headers));
     }

@@ -32,7 +32,7 @@ class KeyListTest extends BothVersions {
     @Test
     void eachKeyIsALine() throws Exception {
         byte[] noText = {(byte) 0xff, 'x'};
-        doors.gateway()
+        servers.gateway()
                 .lists(lastPage(
                         key(Key.of("a\"\n\u00e9"), ScriptedGateway.holding("milk", "text/plain")),
                         key(Key.of(noText), ScriptedGateway.siblings("milk", "bread"))));
@@ -45,16 +45,16 @@ class KeyListTest extends BothVersions {
                         {"key":"a\\"\\n\u00e9","size":4,"lastModified":"2027-01-15T08:00:00Z","siblings":1}
                         {"keyBase64":"/3g=","size":9,"lastModified":"2027-01-15T08:00:00Z","siblings":2}
                         """);
-        assertThat(doors.gateway().queries())
+        assertThat(servers.gateway().queries())
                 .containsExactly(new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, false));
     }
 
     @ParameterizedTest
     @CsvSource({"application/x-ndjson, 200", "application/json, 200", "text/*, 200", "text/csv, 406", "nonsense, 400"})
     void listIsLinesOfJsonOnly(String accept, int status) throws Exception {
-        doors.gateway().lists(lastPage());
+        servers.gateway().lists(lastPage());
 
-        HttpResponse<String> answer = send(doors.request("/v1/keys").header("accept", accept));
+        HttpResponse<String> answer = send(servers.request("/v1/keys").header("accept", accept));
 
         assertThat(answer.statusCode()).isEqualTo(status);
     }
@@ -63,7 +63,7 @@ class KeyListTest extends BothVersions {
     void queryIsReadAsHttpLibrariesWriteIt() throws Exception {
         send("GET", "/v1/keys?prefix=New+York%2F%2B&values=True");
 
-        assertThat(doors.gateway().queries())
+        assertThat(servers.gateway().queries())
                 .containsExactly(new KeysQuery(Optional.of(Key.of("New York/+")), KeysQuery.Place.FIRST, 1_000, true));
     }
 
@@ -72,18 +72,18 @@ class KeyListTest extends BothVersions {
         HttpResponse<String> list = send("GET", "/v1/keys?prefix=&after=&limit=&values=&segment=&allReplicas=");
 
         assertThat(list.statusCode()).isEqualTo(200);
-        assertThat(doors.gateway().queries())
+        assertThat(servers.gateway().queries())
                 .containsExactly(new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, false));
         assertThat(Target.of("/v1/ring?owners=")).isEqualTo(Target.of("/v1/ring"));
     }
 
     @Test
     void pageThatMayLackKeysSaysWhy() throws Exception {
-        doors.gateway().lists(new KeysOutcome.Page(List.of(), Optional.empty(), Optional.of("n\u00e9\n is full")));
+        servers.gateway().lists(new KeysOutcome.Page(List.of(), Optional.empty(), Optional.of("n\u00e9\n is full")));
         assertThat(send("GET", "/v1/keys").headers().allValues("stator-incomplete"))
                 .containsExactly("n?? is full");
 
-        doors.gateway().lists(lastPage());
+        servers.gateway().lists(lastPage());
 
         assertThat(send("GET", "/v1/keys").headers().allValues("stator-incomplete"))
                 .isEmpty();
@@ -92,7 +92,7 @@ class KeyListTest extends BothVersions {
     @Test
     void lineBreaksOfUnicodeAreEscaped() throws Exception {
         String name = "a\u2028\u2029\u0085b";
-        doors.gateway().lists(lastPage(key(Key.of(name), ScriptedGateway.holding("milk", "text/plain"))));
+        servers.gateway().lists(lastPage(key(Key.of(name), ScriptedGateway.holding("milk", "text/plain"))));
 
         HttpResponse<String> answer = send("GET", "/v1/keys");
 
@@ -102,25 +102,25 @@ class KeyListTest extends BothVersions {
 
     @Test
     void slashBeforeTheQueryChangesNothing() throws Exception {
-        doors.gateway().lists(lastPage());
+        servers.gateway().lists(lastPage());
 
         assertThat(send("GET", "/v1/keys/?prefix=a").statusCode()).isEqualTo(200);
 
-        assertThat(doors.gateway().queries())
+        assertThat(servers.gateway().queries())
                 .containsExactly(new KeysQuery(Optional.of(Key.of("a")), KeysQuery.Place.FIRST, 1_000, false));
     }
 
     @Test
     void valuesAreListedOnRequest() throws Exception {
         String large = "x".repeat(20_000);
-        doors.gateway()
+        servers.gateway()
                 .lists(lastPage(
                         key(Key.of("a"), ScriptedGateway.siblings("milk", "bread")),
                         key(Key.of("b"), ScriptedGateway.holding(large, "text/x"))));
 
         HttpResponse<String> answer = send("GET", "/v1/keys?values=true");
 
-        assertThat(doors.gateway().queries()).singleElement().matches(KeysQuery::withValues);
+        assertThat(servers.gateway().queries()).singleElement().matches(KeysQuery::withValues);
         String[] lines = answer.body().split("\n", -1);
         assertThat(lines).hasSize(3);
         assertThat(lines[0])
@@ -139,14 +139,14 @@ class KeyListTest extends BothVersions {
         for (KeysQuery.Place place : List.of(
                 new KeysQuery.Place(3, Optional.empty()),
                 new KeysQuery.Place(2, Optional.of(Key.of("k".repeat(Key.MAX_BYTES)))))) {
-            doors.forget();
-            doors.gateway().lists(new KeysOutcome.Page(List.of(), Optional.of(place)));
+            servers.forget();
+            servers.gateway().lists(new KeysOutcome.Page(List.of(), Optional.of(place)));
 
             String line = send("GET", "/v1/keys?prefix=k%20").body();
             String cursor = new ObjectMapper().readTree(line).get("after").textValue();
             send("GET", "/v1/keys?prefix=k%20&limit=7&after=" + cursor);
 
-            assertThat(doors.gateway().queries().get(1))
+            assertThat(servers.gateway().queries().get(1))
                     .isEqualTo(new KeysQuery(Optional.of(Key.of("k ")), place, 7, false));
             assertRefused("/v1/keys?after=" + cursor, "the cursor belongs to a list with another prefix");
             assertRefused("/v1/keys?prefix=k%20&after=" + cursor.substring(1), "after: the cursor");
@@ -157,16 +157,16 @@ class KeyListTest extends BothVersions {
     @Test
     void segmentBeginsAtItsFirstPartitionAndHasCursorsOfItsOwn() throws Exception {
         send("GET", "/v1/keys?segment=1/2&allReplicas=true");
-        KeysQuery first = doors.gateway().queries().get(0);
+        KeysQuery first = servers.gateway().queries().get(0);
         KeysQuery.Place behind = new KeysQuery.Place(first.from().partition(), Optional.of(Key.of("k")));
-        doors.gateway().lists(new KeysOutcome.Page(List.of(), Optional.of(behind)));
+        servers.gateway().lists(new KeysOutcome.Page(List.of(), Optional.of(behind)));
 
         String cursor = json(send("GET", "/v1/keys?segment=1/2")).get("after").textValue();
         send("GET", "/v1/keys?segment=1%2F2&after=" + cursor);
 
         assertThat(first.from().partition()).isPositive();
         assertThat(first.asksAllOwners()).isTrue();
-        assertThat(doors.gateway().queries().get(2))
+        assertThat(servers.gateway().queries().get(2))
                 .isEqualTo(new KeysQuery(Optional.empty(), behind, 1_000, false, new KeysQuery.Segment(1, 2), false));
         assertRefused("/v1/keys?after=" + cursor, "another prefix or segment");
         assertRefused("/v1/keys?segment=0/2&after=" + cursor, "another prefix or segment");
@@ -204,11 +204,11 @@ class KeyListTest extends BothVersions {
     }
 
     private void assertRefused(String path, String reason) throws Exception {
-        int before = doors.gateway().queries().size();
+        int before = servers.gateway().queries().size();
         HttpResponse<String> answer = send("GET", path);
 
         assertThat(assertProblem(answer, 400).get("detail").textValue()).contains(reason);
-        assertThat(doors.gateway().queries()).hasSize(before);
+        assertThat(servers.gateway().queries()).hasSize(before);
     }
 
     @Test
@@ -216,7 +216,7 @@ class KeyListTest extends BothVersions {
         send("GET", "/v1/keys?limit=0010001");
         send("GET", "/v1/keys?limit=99999999999999999999");
 
-        assertThat(doors.gateway().queries()).extracting(KeysQuery::limit).containsOnly(10_000);
+        assertThat(servers.gateway().queries()).extracting(KeysQuery::limit).containsOnly(10_000);
     }
 
     @Test
@@ -229,15 +229,15 @@ class KeyListTest extends BothVersions {
 
     @Test
     void failuresAreThoseOfAGet() throws Exception {
-        doors.gateway().lists(new ReadOutcome.QuorumNotMet(1, 2));
+        servers.gateway().lists(new ReadOutcome.QuorumNotMet(1, 2));
         HttpResponse<String> tooFew = send("GET", "/v1/keys");
         assertThat(tooFew.statusCode()).isEqualTo(504);
         assertThat(tooFew.body()).contains("1 of 2 required replicas", "\"acks\":1", "\"required\":2");
 
-        doors.gateway().lists(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY));
+        servers.gateway().lists(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY));
         assertThat(send("GET", "/v1/keys").statusCode()).isEqualTo(503);
 
-        doors.gateway().lists(new ReadOutcome.Unavailable(WriteOutcome.Why.OLDER_RELEASE));
+        servers.gateway().lists(new ReadOutcome.Unavailable(WriteOutcome.Why.OLDER_RELEASE));
         HttpResponse<String> older = send("GET", "/v1/keys");
         assertThat(older.statusCode()).isEqualTo(503);
         assertThat(older.body()).contains("older release");

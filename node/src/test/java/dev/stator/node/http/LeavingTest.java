@@ -16,20 +16,20 @@ class LeavingTest {
     @TempDir
     private Path directory;
 
-    private TestServers doors;
+    private TestServers servers;
     private RawConnection connection;
 
     /** The server has room for one and a half values of the largest size. */
     @BeforeEach
     void open() throws Exception {
-        doors = TestServers.open(directory, LIMIT + LIMIT / 2);
-        connection = doors.connect();
+        servers = TestServers.open(directory, LIMIT + LIMIT / 2);
+        connection = servers.connect();
     }
 
     @AfterEach
     void close() throws Exception {
         connection.close();
-        doors.close();
+        servers.close();
     }
 
     @Test
@@ -37,7 +37,7 @@ class LeavingTest {
         assertThat(connection.send(get("/v1/store")).read().header("connection"))
                 .isEmpty();
 
-        doors.server().leave();
+        servers.server().leave();
 
         RawConnection.Response last = connection.send(get("/v1/store")).read();
         assertThat(last.status()).isEqualTo(200);
@@ -47,14 +47,14 @@ class LeavingTest {
 
     @Test
     void leavingNodeAnswersAllPendingRequests() throws Exception {
-        doors.gateway().hold();
+        servers.gateway().hold();
         connection.send(get("/v1/keys/a").repeat(3));
-        doors.gateway().awaitHeld();
-        doors.settle();
-        doors.server().leave();
+        servers.gateway().awaitHeld();
+        servers.settle();
+        servers.server().leave();
 
         for (String last : List.of("", "", "close")) {
-            doors.gateway().release();
+            servers.gateway().release();
             assertThat(connection.read().header("connection")).isEqualTo(last);
         }
         assertThat(connection.isClosedByPeer()).isTrue();
@@ -63,7 +63,7 @@ class LeavingTest {
     @Test
     void valuesOverTheBodyBudgetAreRefused() throws Exception {
         String whole = put("b", "") + "x".repeat(LIMIT);
-        try (RawConnection other = doors.connect()) {
+        try (RawConnection other = servers.connect()) {
             assertThat(connection
                             .send(put("a", "Expect: 100-continue\r\n"))
                             .read()
@@ -89,7 +89,7 @@ class LeavingTest {
                 .isEqualTo(100);
         connection.close();
 
-        try (RawConnection other = doors.connect()) {
+        try (RawConnection other = servers.connect()) {
             int status;
             do { // the end of the other connection may come later
                 status = other.send(whole).read().status();

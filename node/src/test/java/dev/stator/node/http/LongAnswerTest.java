@@ -22,22 +22,22 @@ class LongAnswerTest {
     private static final long UNREAD_MILLIS = 700;
 
     @AutoClose
-    private TestServers doors;
+    private TestServers servers;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
+        servers = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
     }
 
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
     void longValueArrivesIntact(HttpClient.Version version) throws Exception {
         String value = text(LONG, 1);
-        doors.gateway().reads(ScriptedGateway.holding(value, "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding(value, "text/plain"));
 
         for (int i = 0; i < 3; i++) {
-            HttpResponse<String> answer = doors.client(version)
-                    .send(doors.request("/v1/keys/a").build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> answer = servers.client(version)
+                    .send(servers.request("/v1/keys/a").build(), HttpResponse.BodyHandlers.ofString());
 
             assertThat(answer.version()).isEqualTo(version);
             assertThat(answer.headers().firstValueAsLong("content-length")).hasValue(LONG);
@@ -50,10 +50,10 @@ class LongAnswerTest {
     void longVersionsArriveIntact(HttpClient.Version version) throws Exception {
         String one = text(LONG, 1);
         String other = text(LONG, 2);
-        doors.gateway().reads(ScriptedGateway.siblings(one, other));
+        servers.gateway().reads(ScriptedGateway.siblings(one, other));
 
-        HttpResponse<byte[]> answer = doors.client(version)
-                .send(doors.request("/v1/keys/a").build(), HttpResponse.BodyHandlers.ofByteArray());
+        HttpResponse<byte[]> answer = servers.client(version)
+                .send(servers.request("/v1/keys/a").build(), HttpResponse.BodyHandlers.ofByteArray());
 
         JsonNode siblings = new ObjectMapper().readTree(answer.body()).get("siblings");
         assertThat(siblings).hasSize(2);
@@ -65,8 +65,8 @@ class LongAnswerTest {
 
     @Test
     void answersHaveTheOrderOfTheirRequests() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding(text(LONG, 1), "text/plain"));
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().reads(ScriptedGateway.holding(text(LONG, 1), "text/plain"));
+        try (RawConnection connection = servers.connect()) {
             connection.send(get("a") + get("b") + get("none?version=1") + get("c"));
 
             assertThat(connection.read().body()).hasSize(LONG);
@@ -78,8 +78,8 @@ class LongAnswerTest {
 
     @Test
     void lastAnswerIsCompleteBeforeTheConnectionCloses() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding(text(LONG, 1), "text/plain"));
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().reads(ScriptedGateway.holding(text(LONG, 1), "text/plain"));
+        try (RawConnection connection = servers.connect()) {
             connection.send("GET /v1/keys/a HTTP/1.1\r\nHost: cart\r\nConnection: close\r\n\r\n");
 
             assertThat(connection.read().body()).hasSize(LONG);
@@ -90,8 +90,8 @@ class LongAnswerTest {
     @Test
     void slowReaderKeepsItsConnection() throws Exception {
         int huge = 32 << 20; // more than the buffers of both machines
-        doors.gateway().reads(ScriptedGateway.holding("x".repeat(huge), "text/plain"));
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().reads(ScriptedGateway.holding("x".repeat(huge), "text/plain"));
+        try (RawConnection connection = servers.connect()) {
             connection.send(get("a"));
             long begin = System.nanoTime();
 

@@ -105,7 +105,7 @@ final class OpenApiTest extends BothVersions {
 
     @Test
     void missingAndUnknownHeadersAreViolations() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("milk", "text/plain"));
+        servers.gateway().reads(ScriptedGateway.holding("milk", "text/plain"));
         Map<String, List<String>> headers =
                 new HashMap<>(send("GET", "/v1/keys/k").headers().map());
 

@@ -21,17 +21,17 @@ class OverloadTest {
     private static final long UNREAD_MILLIS = 700;
 
     @AutoClose
-    private TestServers doors;
+    private TestServers servers;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
+        servers = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
     }
 
     @Test
     void writeRefusedForOverloadWasNotAppliedAndHasARetryTime() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+        try (RawConnection connection = servers.connect()) {
             RawConnection.Response shed = connection.send(put("a")).read();
 
             assertThat(shed.status()).isEqualTo(503);
@@ -42,8 +42,8 @@ class OverloadTest {
 
     @Test
     void connectionPausesAfterARefusalForOverload() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+        try (RawConnection connection = servers.connect()) {
             long begin = System.nanoTime();
             for (int i = 0; i < 5; i++) {
                 assertThat(connection.send(put("a")).read().status()).isEqualTo(503);
@@ -55,43 +55,43 @@ class OverloadTest {
 
     @Test
     void timeoutIncludesTheWaitForEarlierRequests() throws Exception {
-        doors.gateway().hold();
-        try (RawConnection connection = doors.connect()) {
+        servers.gateway().hold();
+        try (RawConnection connection = servers.connect()) {
             connection.send(
                     get("a") + "GET /v1/keys/b HTTP/1.1\r\n" + HOST + "Stator-Timeout: 20ms\r\n\r\n" + get("c"));
-            doors.gateway().awaitHeld();
+            servers.gateway().awaitHeld();
             long late = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(60);
             while (System.nanoTime() < late) {
-                doors.settle();
+                servers.settle();
             }
-            doors.gateway().release();
+            servers.gateway().release();
             assertThat(connection.read().status()).isEqualTo(404);
 
             RawConnection.Response tooLate = connection.read();
 
             assertThat(tooLate.status()).isEqualTo(503);
             assertThat(tooLate.body()).contains("problems/late");
-            doors.gateway().release();
+            servers.gateway().release();
             assertThat(connection.read().status()).isEqualTo(404);
-            assertThat(doors.gateway().gets()).hasSize(2);
-            assertThat(doors.gateway().gets().get(1).timeoutMillis()).isBetween(1, 4_990);
+            assertThat(servers.gateway().gets()).hasSize(2);
+            assertThat(servers.gateway().gets().get(1).timeoutMillis()).isBetween(1, 4_990);
         }
     }
 
     @Test
     void clientThatStopsReadingLosesItsConnection() throws Exception {
-        doors.gateway().reads(ScriptedGateway.holding("x".repeat(HUGE), "text/plain"));
-        try (RawConnection still = doors.connect();
-                RawConnection other = doors.connect()) {
+        servers.gateway().reads(ScriptedGateway.holding("x".repeat(HUGE), "text/plain"));
+        try (RawConnection still = servers.connect();
+                RawConnection other = servers.connect()) {
             still.send(get("a"));
             awaitFirstGet();
             RawConnection.Response huge = other.send(get("a")).read();
             assertThat(huge.status()).as("a second large answer").isEqualTo(503);
-            doors.gateway().reads(ScriptedGateway.holding("small", "text/plain"));
+            servers.gateway().reads(ScriptedGateway.holding("small", "text/plain"));
             assertThat(other.send(get("b")).read().body()).isEqualTo("small");
 
             assertThat(isCutOff(still)).isTrue();
-            doors.gateway().reads(ScriptedGateway.holding("y".repeat(100_000), "text/plain"));
+            servers.gateway().reads(ScriptedGateway.holding("y".repeat(100_000), "text/plain"));
             assertThat(other.send(get("c")).read().status())
                     .as("the memory of the large answer is free again")
                     .isEqualTo(200);
@@ -99,10 +99,10 @@ class OverloadTest {
     }
 
     private void awaitFirstGet() throws Exception {
-        while (doors.gateway().gets().isEmpty()) {
-            doors.settle();
+        while (servers.gateway().gets().isEmpty()) {
+            servers.settle();
         }
-        doors.settle();
+        servers.settle();
     }
 
     /**
@@ -110,8 +110,8 @@ class OverloadTest {
      * incomplete.
      */
     private boolean isCutOff(RawConnection still) throws Exception {
-        while (doors.connections() > 1) {
-            doors.settle();
+        while (servers.connections() > 1) {
+            servers.settle();
         }
         try {
             return still.read().body().length() < HUGE;

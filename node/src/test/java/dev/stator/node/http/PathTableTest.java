@@ -42,7 +42,7 @@ class PathTableTest extends BothVersions {
     void keyIsTheRestOfThePathDecodedOnce(String path, String key) throws Exception {
         send("GET", "/v1/keys/" + path);
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of(key));
     }
@@ -59,11 +59,11 @@ class PathTableTest extends BothVersions {
     })
     void keyMayStandInTheQueryWhichNoProxyRewrites(String query, String key) throws Exception {
         for (String path : List.of("/v1/keys?", "/v1/keys/?")) {
-            doors.forget();
+            servers.forget();
 
             send("GET", path + query);
 
-            assertThat(doors.gateway().gets())
+            assertThat(servers.gateway().gets())
                     .extracting(ScriptedGateway.Asked::key)
                     .containsExactly(Key.of(key));
         }
@@ -78,7 +78,7 @@ class PathTableTest extends BothVersions {
         assertThat(send("PUT", "/v1/keys?key=a//b").statusCode()).isEqualTo(204);
         assertThat(send("DELETE", "/v1/keys?key=a//b").statusCode()).isEqualTo(204);
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(written -> written.write().key())
                 .containsExactly(Key.of("a//b"), Key.of("a//b"));
     }
@@ -92,8 +92,8 @@ class PathTableTest extends BothVersions {
             }
         }
         assertProblem(send("GET", "/v1/ring/locate"), 400, "GET");
-        assertThat(doors.gateway().writes()).isEmpty();
-        assertThat(doors.gateway().gets()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().gets()).isEmpty();
     }
 
     @Test
@@ -107,7 +107,7 @@ class PathTableTest extends BothVersions {
 
         send("GET", "/v1/keys/" + path);
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of(all));
     }
@@ -126,7 +126,7 @@ class PathTableTest extends BothVersions {
         }
         assertProblem(send("GET", "/v1/ring/locate/" + "k".repeat(1025)), 414, "GET");
         assertProblem(send("GET", "/v1/ring/locate/"), 400, "GET");
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -135,8 +135,8 @@ class PathTableTest extends BothVersions {
         for (String method : List.of("GET", "PUT", "DELETE")) {
             assertProblem(send(method, path), 400, method);
         }
-        assertThat(doors.gateway().writes()).isEmpty();
-        assertThat(doors.gateway().gets()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().gets()).isEmpty();
     }
 
     @ParameterizedTest
@@ -241,7 +241,7 @@ class PathTableTest extends BothVersions {
 
     @Test
     void nodeWithoutARingIsNotReady() throws Exception {
-        doors.sees(Optional.empty());
+        servers.sees(Optional.empty());
 
         for (String path : List.of("/v1/ring", "/v1/ring/locate/k")) {
             HttpResponse<String> answer = send("GET", path);

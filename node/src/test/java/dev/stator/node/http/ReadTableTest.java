@@ -33,7 +33,7 @@ class ReadTableTest extends BothVersions {
     @Test
     void oneVersionIsReturnedRaw() throws Exception {
         KeyState state = holding("milk", "text/plain; charset=utf-8");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get();
 
@@ -52,16 +52,16 @@ class ReadTableTest extends BothVersions {
     @Test
     void linksOfAKeyInTheQueryLeadToItsVersions() throws Exception {
         KeyState state = siblings("milk", "beer");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
-        HttpResponse<String> answer = send(doors.request("/v1/keys?key=a//b"));
+        HttpResponse<String> answer = send(servers.request("/v1/keys?key=a//b"));
 
         for (String link : answer.headers().allValues("link")) {
             String query = link.substring(1, link.indexOf('>'));
-            assertThat(send(doors.request("/v1/keys" + query)).statusCode()).isEqualTo(200);
+            assertThat(send(servers.request("/v1/keys" + query)).statusCode()).isEqualTo(200);
         }
         assertThat(answer.headers().allValues("link")).hasSize(2);
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::key)
                 .containsOnly(Key.of("a//b"));
     }
@@ -69,7 +69,7 @@ class ReadTableTest extends BothVersions {
     @Test
     void severalVersionsAreReturnedAsJsonWithLinks() throws Exception {
         KeyState state = siblings("milk", "beer");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get();
 
@@ -99,7 +99,7 @@ class ReadTableTest extends BothVersions {
     @Test
     void expiringVersionNamesTheFirstSecondWithoutIt() throws Exception {
         KeyState state = holding("milk", TtlParameter.added("text/plain", 1_500));
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get();
         HttpResponse<String> same =
@@ -109,14 +109,14 @@ class ReadTableTest extends BothVersions {
         assertThat(header(answer, "stator-expires")).isEqualTo("Fri, 15 Jan 2027 08:00:02 GMT");
         assertThat(same.statusCode()).isEqualTo(304);
         assertThat(header(same, "stator-expires")).isEqualTo("Fri, 15 Jan 2027 08:00:02 GMT");
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
         assertThat(get().headers().firstValue("stator-expires")).isEmpty();
     }
 
     @Test
     void expiredVersionIsNotFoundUnderAnyCondition() throws Exception {
         KeyState state = holding("milk", TtlParameter.added("text/plain", 1_500));
-        doors.gateway().reads(state.at(ScriptedGateway.TIME + 1_500));
+        servers.gateway().reads(state.at(ScriptedGateway.TIME + 1_500));
 
         HttpResponse<String> answer =
                 get("If-None-Match", EntityTag.of(state.values()).quoted());
@@ -132,7 +132,7 @@ class ReadTableTest extends BothVersions {
         KeyState state = siblings("beer")
                 .put(CausalContext.EMPTY, sibling("milk", TtlParameter.added("text/plain", 1_500)), new Actor(2, 1))
                 .state();
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         JsonNode versions = json(get()).get("siblings");
         String parts = get("Accept", "multipart/mixed").body();
@@ -148,7 +148,7 @@ class ReadTableTest extends BothVersions {
     void headersOfManyVersionsStayBelowFourKibibytes(int versions) throws Exception {
         KeyState state =
                 siblings(IntStream.range(0, versions).mapToObj(i -> "v" + i).toArray(String[]::new));
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get();
 
@@ -172,10 +172,10 @@ class ReadTableTest extends BothVersions {
         String type = "text/plain;a=" + "x".repeat(1011);
         KeyState state = many.put(CausalContext.EMPTY, ScriptedGateway.sibling("milk", type), new Actor(1_000, 1))
                 .state();
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer =
-                send(doors.request("/v1/keys/cart?version=" + ids(state).get(400)));
+                send(servers.request("/v1/keys/cart?version=" + ids(state).get(400)));
 
         assertThat(header(answer, "content-type")).isEqualTo(type);
         assertThat(headerBytes(answer)).isLessThan(4096);
@@ -193,13 +193,13 @@ class ReadTableTest extends BothVersions {
     void cachesMustRevalidateValuesAndNotStoreProblems() throws Exception {
         assertThat(header(get(), "cache-control")).as("404").isEqualTo("no-store");
         assertThat(header(get("If-None-Match", "x"), "cache-control")).as("400").isEqualTo("no-store");
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
         assertThat(header(get(), "cache-control")).as("200").isEqualTo("no-cache");
         assertThat(header(get("If-None-Match", "*"), "cache-control")).as("304").isEqualTo("no-cache");
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
         assertThat(header(get(), "cache-control")).as("300").isEqualTo("no-cache");
         for (String path : List.of("/v1/ring", "/v1/store", "/v1/ring/locate/a")) {
-            assertThat(header(send(doors.request(path)), "cache-control"))
+            assertThat(header(send(servers.request(path)), "cache-control"))
                     .as(path)
                     .isEqualTo("no-cache");
         }
@@ -209,7 +209,7 @@ class ReadTableTest extends BothVersions {
     void conditionOnAGetIsEvaluated() throws Exception {
         KeyState state = holding("milk", "text/plain");
         String tag = EntityTag.of(state.values()).quoted();
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         assertThat(get("If-Match", tag).statusCode()).isEqualTo(200);
         assertThat(get("If-Match", "*").statusCode()).isEqualTo(200);
@@ -217,7 +217,7 @@ class ReadTableTest extends BothVersions {
         HttpResponse<String> weak = get("If-Match", "W/" + tag);
         assertProblem(weak, 412);
         assertThat(weak.body()).contains("a weak ETag").contains("never matches");
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
         assertProblem(get("If-Match", tag), 412);
     }
 
@@ -229,14 +229,14 @@ class ReadTableTest extends BothVersions {
         "If-Range, 'Fri, 15 Jan 2027 08:00:00 GMT'"
     })
     void unsupportedConditionOnAReadIsIgnored(String name, String value) throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
 
         HttpResponse<String> answer = get(name, value, "Range", "bytes=2-");
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("milk");
         for (String path : List.of("/v1/ring", "/v1/store", "/v1/ring/locate/cart")) {
-            assertThat(send(doors.request(path).header(name, value)).statusCode())
+            assertThat(send(servers.request(path).header(name, value)).statusCode())
                     .isEqualTo(200);
         }
     }
@@ -244,13 +244,13 @@ class ReadTableTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"/v1/keys", "/v1/ring", "/v1/store", "/v1/ring/locate/cart"})
     void entityTagOfWhatHasNoneIsRefused(String path) throws Exception {
-        assertProblem(send(doors.request(path).header("If-None-Match", "*")), 400);
+        assertProblem(send(servers.request(path).header("If-None-Match", "*")), 400);
     }
 
     @Test
     void severalVersionsAreReturnedAsMultipartIfPreferred() throws Exception {
         KeyState state = siblings("milk", "be\r\ner");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get("Accept", "multipart/mixed, application/json;q=0.5");
 
@@ -269,10 +269,10 @@ class ReadTableTest extends BothVersions {
     @Test
     void requestedVersionIsReturnedRaw() throws Exception {
         KeyState state = siblings("milk", "beer");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer =
-                send(doors.request("/v1/keys/cart?version=" + ids(state).get(1)));
+                send(servers.request("/v1/keys/cart?version=" + ids(state).get(1)));
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("beer");
@@ -283,27 +283,27 @@ class ReadTableTest extends BothVersions {
     @Test
     void versionParameterMayBePercentEncoded() throws Exception {
         KeyState state = siblings("milk", "beer");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
         String id = ids(state).get(0);
 
         String encoded = "%" + Integer.toHexString(id.charAt(0)) + id.substring(1);
 
-        assertThat(send(doors.request("/v1/keys/cart?version=" + encoded)).body())
+        assertThat(send(servers.request("/v1/keys/cart?version=" + encoded)).body())
                 .isEqualTo("milk");
     }
 
     @Test
     void emptyVersionAsksForAllVersions() throws Exception {
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
 
-        assertThat(send(doors.request("/v1/keys/cart?version=")).statusCode()).isEqualTo(300);
+        assertThat(send(servers.request("/v1/keys/cart?version=")).statusCode()).isEqualTo(300);
     }
 
     @Test
     void replacedVersionIsNotFound() throws Exception {
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
 
-        HttpResponse<String> answer = send(doors.request("/v1/keys/cart?version=0123456789abcdef"));
+        HttpResponse<String> answer = send(servers.request("/v1/keys/cart?version=0123456789abcdef"));
 
         assertProblem(answer, 404);
         assertThat(header(answer, "stator-context")).isNotEmpty();
@@ -320,7 +320,7 @@ class ReadTableTest extends BothVersions {
 
     @Test
     void deletedKeyIsNotFoundAndItsContextCoversTheDeletion() throws Exception {
-        doors.gateway().reads(deleted());
+        servers.gateway().reads(deleted());
 
         HttpResponse<String> answer = get();
 
@@ -334,7 +334,7 @@ class ReadTableTest extends BothVersions {
     void knownVersionIsNotModified(String condition) throws Exception {
         KeyState state = holding("milk", "text/plain");
         String tag = EntityTag.of(state.values()).quoted();
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         HttpResponse<String> answer = get("If-None-Match", condition.formatted(tag));
 
@@ -347,7 +347,7 @@ class ReadTableTest extends BothVersions {
     @Test
     void severalVersionsHaveATagOfTheirOwn() throws Exception {
         KeyState state = siblings("milk", "beer");
-        doors.gateway().reads(state);
+        servers.gateway().reads(state);
 
         assertThat(get("If-None-Match", EntityTag.of(state.values()).quoted()).statusCode())
                 .isEqualTo(304);
@@ -364,7 +364,7 @@ class ReadTableTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"milk", "x", "unclosed", "\"a\" \"b\"", "\"a", "", ","})
     void malformedTagsAreRefused(String condition) throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
 
         assertProblem(get("If-None-Match", condition), 400);
     }
@@ -373,7 +373,7 @@ class ReadTableTest extends BothVersions {
     @CsvSource({"If-None-Match, unclosed", "Accept, nonsense", "Stator-Context, nonsense"})
     void malformedHeadersAreRefusedAlsoForAnAbsentKey(String header, String value) throws Exception {
         assertProblem(get(header, value), 400);
-        assertThat(doors.gateway().gets()).isEmpty();
+        assertThat(servers.gateway().gets()).isEmpty();
     }
 
     @Test
@@ -381,23 +381,23 @@ class ReadTableTest extends BothVersions {
         assertThat(get("X", "y".repeat(30_000)).statusCode()).isEqualTo(404);
         assertProblem(get("X", "y".repeat(40_000)), 431);
         assertProblem(get("X", "y".repeat(60_000)), 431);
-        assertThat(doors.gateway().gets()).hasSize(1);
+        assertThat(servers.gateway().gets()).hasSize(1);
     }
 
     @Test
     void targetsHaveALimit() throws Exception {
-        assertProblem(send(doors.request("/v1/keys/" + "k".repeat(9_000))), 414);
-        assertProblem(send(doors.request("/v1/store?" + "k".repeat(9_000))), 414);
+        assertProblem(send(servers.request("/v1/keys/" + "k".repeat(9_000))), 414);
+        assertProblem(send(servers.request("/v1/store?" + "k".repeat(9_000))), 414);
     }
 
     @Test
     void headIsGetWithoutTheBody() throws Exception {
         for (KeyState state : List.of(holding("milk", "text/plain"), siblings("milk", "beer"), deleted())) {
-            doors.gateway().reads(state);
+            servers.gateway().reads(state);
 
             HttpResponse<String> whole = get();
             HttpResponse<String> head =
-                    send(doors.request("/v1/keys/cart").method("HEAD", HttpRequest.BodyPublishers.noBody()));
+                    send(servers.request("/v1/keys/cart").method("HEAD", HttpRequest.BodyPublishers.noBody()));
 
             assertThat(head.statusCode()).isEqualTo(whole.statusCode());
             assertThat(head.body()).isEmpty();
@@ -420,7 +420,7 @@ class ReadTableTest extends BothVersions {
                 "multipart/mixed"
             })
     void acceptHeaderMayNameTheTypeOfTheValueOrAFormatForSeveral(String accept) throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain; charset=utf-8"));
+        servers.gateway().reads(holding("milk", "text/plain; charset=utf-8"));
 
         assertThat(get("Accept", accept).statusCode()).isEqualTo(200);
     }
@@ -428,36 +428,36 @@ class ReadTableTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"application/*", "text/plain;q=0, */*", "application/json;q=0, multipart/*"})
     void wildcardIsNotAFormatForSeveralVersions(String accept) throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
         assertProblem(get("Accept", accept), 406);
 
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
         assertThat(get("Accept", accept).statusCode()).isEqualTo(300);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"image/png", "text/plain;q=0", "*/*;q=0", "text/html, image/*"})
     void valueOfAnUnacceptedTypeIsNotSent(String accept) throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
         assertProblem(get("Accept", accept), 406);
 
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
         assertProblem(get("Accept", accept), 406);
     }
 
     @Test
     void severalAcceptHeadersAreOneList() throws Exception {
-        doors.gateway().reads(holding("milk", "text/plain"));
+        servers.gateway().reads(holding("milk", "text/plain"));
 
         HttpResponse<String> answer = send(
-                doors.request("/v1/keys/cart").header("Accept", "image/png").header("Accept", "text/plain"));
+                servers.request("/v1/keys/cart").header("Accept", "image/png").header("Accept", "text/plain"));
 
         assertThat(answer.statusCode()).isEqualTo(200);
     }
 
     @Test
     void missedReadQuorumHasTheNumberOfAnswers() throws Exception {
-        doors.gateway().reads(new ReadOutcome.QuorumNotMet(1, 2));
+        servers.gateway().reads(new ReadOutcome.QuorumNotMet(1, 2));
 
         HttpResponse<String> answer = get();
 
@@ -472,7 +472,7 @@ class ReadTableTest extends BothVersions {
             value = WriteOutcome.Why.class,
             names = {"OVERLOADED", "NOT_READY"})
     void unavailableReadHasARetryTime(WriteOutcome.Why why) throws Exception {
-        doors.gateway().reads(new ReadOutcome.Unavailable(why));
+        servers.gateway().reads(new ReadOutcome.Unavailable(why));
 
         HttpResponse<String> answer = get();
 
@@ -489,7 +489,7 @@ class ReadTableTest extends BothVersions {
         get("Stator-Timeout", "99999999999s");
         get("Stator-Timeout", "00000000001s");
 
-        assertThat(doors.gateway().gets())
+        assertThat(servers.gateway().gets())
                 .extracting(ScriptedGateway.Asked::timeoutMillis)
                 .containsExactly(5_000, 500, 2_000, 10_000, 10_000, 1_000);
     }
@@ -498,16 +498,16 @@ class ReadTableTest extends BothVersions {
     @ValueSource(strings = {"", "0ms", "0s", "00000000000ms", "-1s", "5", "1.5s", "1m", "s", "ms", "1 s", "abc"})
     void malformedTimeoutIsRefused(String timeout) throws Exception {
         assertProblem(get("Stator-Timeout", timeout), 400);
-        assertThat(doors.gateway().gets()).isEmpty();
+        assertThat(servers.gateway().gets()).isEmpty();
     }
 
     private HttpResponse<String> get(String... headers) throws Exception {
-        HttpRequest.Builder request = doors.request("/v1/keys/cart");
+        HttpRequest.Builder request = servers.request("/v1/keys/cart");
         return send(headers.length == 0 ? request : request.headers(headers));
     }
 
     private CausalContext seen(HttpResponse<String> answer) {
-        return doors.tokens().decode(KEY, header(answer, "stator-context"));
+        return servers.tokens().decode(KEY, header(answer, "stator-context"));
     }
 
     /** Returns the context that an answer with this state gives its client, the newest write first. */

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StreamTest {
     @AutoClose
-    private final TestServers doors;
+    private final TestServers servers;
 
     StreamTest(@TempDir Path directory) throws Exception {
-        doors = TestServers.open(directory);
+        servers = TestServers.open(directory);
     }
 
     @Test
@@ -56,8 +56,8 @@ class StreamTest {
 
     @Test
     void refusalForOverloadDelaysNoOtherStream() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
-        try (RawHttp2 client = doors.connectHttp2()) {
+        servers.gateway().writes(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+        try (RawHttp2 client = servers.connectHttp2()) {
             client.delete(1, "/v1/keys/a");
             for (int stream = 3; stream < 40; stream += 2) {
                 client.get(stream, "/v1/store");
@@ -71,7 +71,7 @@ class StreamTest {
 
     @Test
     void clientMayCancelManyRequests() throws Exception {
-        try (RawHttp2 client = doors.connectHttp2()) {
+        try (RawHttp2 client = servers.connectHttp2()) {
             int stream = 1;
             for (int i = 0; i < 1_000; i++, stream += 2) {
                 client.get(stream, "/v1/store");
@@ -98,7 +98,7 @@ class StreamTest {
     @ParameterizedTest
     @CsvSource({"/v1/keys/a, 100000, value-too-large", "/v1/nothing, 4, unknown-path", "/v1/keys/%zz, 4, bad-request"})
     void refusalPrecedesTheResetOfItsStream(String path, String length, String problem) throws Exception {
-        try (RawHttp2 connection = doors.connectHttp2()) {
+        try (RawHttp2 connection = servers.connectHttp2()) {
             connection.sendHead("PUT", path, "expect", "100-continue", "content-length", length);
 
             assertThat(connection.read().type()).isEqualTo(RawHttp2.HEADERS);

@@ -40,7 +40,7 @@ class WriteTableTest extends BothVersions {
         assertThat(header(answer, "etag")).isEqualTo('"' + written().identity().toString() + '"');
         assertThat(header(answer, "stator-siblings")).isEqualTo("1");
         assertThat(header(answer, "stator-write")).isEqualTo("owners=2; hinted=0; required=2");
-        assertThat(doors.tokens().decode(KEY, header(answer, "stator-context")))
+        assertThat(servers.tokens().decode(KEY, header(answer, "stator-context")))
                 .isEqualTo(written().context());
         ClientWrite write = onlyWrite();
         assertThat(write.key()).isEqualTo(KEY);
@@ -62,7 +62,7 @@ class WriteTableTest extends BothVersions {
         assertThat(put("").statusCode()).isEqualTo(204);
         assertThat(put("x".repeat(TestServers.MAX_VALUE_BYTES)).statusCode()).isEqualTo(204);
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(written -> written.write().bytes().length)
                 .containsExactly(0, TestServers.MAX_VALUE_BYTES);
     }
@@ -72,17 +72,17 @@ class WriteTableTest extends BothVersions {
         HttpResponse<String> answer = put("x".repeat(TestServers.MAX_VALUE_BYTES + 1));
 
         assertNotApplied(answer, 413);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void putThatExpectsContinueIsApplied()
             throws Exception { // refusals: ConnectionTest, for Java 17's client may wait on
-        HttpRequest.Builder fits = doors.request("/v1/keys/cart").PUT(BodyPublishers.ofString("milk"));
+        HttpRequest.Builder fits = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString("milk"));
 
         assertThat(send(fits.expectContinue(true)).statusCode()).isEqualTo(204);
         assertThat(send(fits).statusCode()).isEqualTo(204);
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(written -> written.write().bytes().length)
                 .containsExactly(4, 4);
     }
@@ -91,10 +91,10 @@ class WriteTableTest extends BothVersions {
     void contextIsPassedOnEvenIfEmpty() throws Exception {
         CausalContext seen = CausalContext.of(holding("milk", "text/plain"));
 
-        put("a", "Stator-Context", doors.tokens().encode(KEY, seen));
-        put("b", "Stator-Context", doors.tokens().encode(KEY, CausalContext.EMPTY));
+        put("a", "Stator-Context", servers.tokens().encode(KEY, seen));
+        put("b", "Stator-Context", servers.tokens().encode(KEY, CausalContext.EMPTY));
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(written -> written.write().context().orElseThrow())
                 .containsExactly(seen, CausalContext.EMPTY);
     }
@@ -102,9 +102,9 @@ class WriteTableTest extends BothVersions {
     @Test
     void foreignAndMalformedContextsAreRefused() throws Exception {
         CausalContext seen = CausalContext.of(holding("milk", "text/plain"));
-        String token = doors.tokens().encode(KEY, seen);
+        String token = servers.tokens().encode(KEY, seen);
         List<String> wrong = List.of(
-                doors.tokens().encode(Key.of("other"), seen),
+                servers.tokens().encode(Key.of("other"), seen),
                 new ContextToken("another-cluster").encode(KEY, seen),
                 token.substring(0, token.length() - 2),
                 token.substring(0, 12) + (token.charAt(12) == 'A' ? 'B' : 'A') + token.substring(13),
@@ -116,7 +116,7 @@ class WriteTableTest extends BothVersions {
             assertNotApplied(put("a", "Stator-Context", context), 400);
             assertNotApplied(delete("Stator-Context", context), 400);
         }
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
@@ -130,7 +130,7 @@ class WriteTableTest extends BothVersions {
         put("milk");
         put("milk");
 
-        List<String> identities = doors.gateway().writes().stream()
+        List<String> identities = servers.gateway().writes().stream()
                 .map(written -> written.write().identity().toString())
                 .toList();
         assertThat(identities.get(1)).isEqualTo(identities.get(0));
@@ -151,7 +151,7 @@ class WriteTableTest extends BothVersions {
         String type = TtlParameter.added("text/plain", millis);
         KeyState state = holding("milk", type);
         WriteIdentity write = state.live().get(0).sibling().identity();
-        doors.gateway().writes(new WriteOutcome.Written(CausalContext.of(state), write, 1, 2, 0, 2));
+        servers.gateway().writes(new WriteOutcome.Written(CausalContext.of(state), write, 1, 2, 0, 2));
 
         HttpResponse<String> answer = put("milk", "Stator-Ttl", ttl, "Content-Type", "text/plain");
 
@@ -178,7 +178,7 @@ class WriteTableTest extends BothVersions {
             })
     void malformedLifetimeIsRefused(String ttl) throws Exception {
         assertNotApplied(put("milk", "Stator-Ttl", ttl), 400);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
@@ -204,10 +204,10 @@ class WriteTableTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"Stator-Write-Id", "Stator-Context", "Stator-Timeout", "Stator-Ttl", "Content-Type"})
     void repeatedHeaderIsRefused(String name) throws Exception {
-        HttpRequest.Builder request = doors.request("/v1/keys/cart").PUT(BodyPublishers.ofString("milk"));
+        HttpRequest.Builder request = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString("milk"));
 
         assertNotApplied(send(request.header(name, "1s").header(name, "2s")), 400);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
@@ -217,7 +217,7 @@ class WriteTableTest extends BothVersions {
         put("a", "If-None-Match", "*");
         delete("If-None-Match", "\"x\"");
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(written -> written.write().condition())
                 .containsExactly(
                         new Condition(Condition.Test.MATCH, List.of("x", "W/y")), // a weak tag matches nothing here
@@ -235,12 +235,12 @@ class WriteTableTest extends BothVersions {
             assertNotApplied(put("a", unknown, "Fri, 15 Jan 2027 08:00:00 GMT"), 400);
             assertNotApplied(delete(unknown, "Fri, 15 Jan 2027 08:00:00 GMT"), 400);
         }
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void weakTagNeverMatchesAndTheAnswerExplainsIt() throws Exception {
-        doors.gateway().writes(new WriteOutcome.ConditionFailed());
+        servers.gateway().writes(new WriteOutcome.ConditionFailed());
 
         assertThat(put("a", "If-Match", "W/\"x\"").body())
                 .contains("a weak ETag")
@@ -260,29 +260,30 @@ class WriteTableTest extends BothVersions {
 
     @Test
     void deleteOfAnAbsentKeySucceeds() throws Exception {
-        doors.gateway().writes(new WriteOutcome.NothingToDelete(2));
+        servers.gateway().writes(new WriteOutcome.NothingToDelete(2));
 
         HttpResponse<String> answer = delete();
 
         assertThat(answer.statusCode()).isEqualTo(204);
-        assertThat(doors.tokens().decode(KEY, header(answer, "stator-context"))).isEqualTo(CausalContext.EMPTY);
+        assertThat(servers.tokens().decode(KEY, header(answer, "stator-context")))
+                .isEqualTo(CausalContext.EMPTY);
     }
 
     @Test
     void retriedDeleteOfAnAbsentKeyLeavesATombstone() throws Exception {
-        doors.gateway().writes(new WriteOutcome.NothingToDelete(2));
+        servers.gateway().writes(new WriteOutcome.NothingToDelete(2));
 
         assertNotApplied(delete("Stator-Retry", "again"), 400);
         assertThat(delete("Stator-Retry", "True").statusCode()).isEqualTo(204);
 
-        assertThat(doors.gateway().writes())
+        assertThat(servers.gateway().writes())
                 .extracting(asked -> asked.write().isDeleteUnseen())
                 .containsExactly(true, false);
     }
 
     @Test
     void writeWithAFalseConditionIsNotApplied() throws Exception {
-        doors.gateway().writes(new WriteOutcome.ConditionFailed());
+        servers.gateway().writes(new WriteOutcome.ConditionFailed());
 
         assertNotApplied(put("a", "If-None-Match", "*"), 412);
         assertNotApplied(delete("If-Match", "\"x\""), 412);
@@ -290,7 +291,7 @@ class WriteTableTest extends BothVersions {
 
     @Test
     void tooManyVersionsAskForAMerge() throws Exception {
-        doors.gateway().writes(new WriteOutcome.TooManySiblings(100, 4_000));
+        servers.gateway().writes(new WriteOutcome.TooManySiblings(100, 4_000));
 
         assertNotApplied(put("a"), 428);
     }
@@ -306,7 +307,7 @@ class WriteTableTest extends BothVersions {
         "DISK_FULL, 507"
     })
     void rejectedWriteIsReportedAsNotApplied(WriteOutcome.Why why, int status) throws Exception {
-        doors.gateway().writes(new WriteOutcome.Rejected(why, 1, 2));
+        servers.gateway().writes(new WriteOutcome.Rejected(why, 1, 2));
 
         for (HttpResponse<String> answer : List.of(put("a"), delete())) {
             assertNotApplied(answer, status);
@@ -316,7 +317,7 @@ class WriteTableTest extends BothVersions {
 
     @Test
     void indeterminateWriteIsReportedAsUnknown() throws Exception {
-        doors.gateway().writes(new WriteOutcome.Indeterminate(1, 2));
+        servers.gateway().writes(new WriteOutcome.Indeterminate(1, 2));
 
         for (HttpResponse<String> answer : List.of(put("a"), delete())) {
             JsonNode problem = assertProblem(answer, 504);
@@ -334,7 +335,7 @@ class WriteTableTest extends BothVersions {
                 "return = representation; and=more, wait=1"
             })
     void putMayReturnTheRepresentation(String preference) throws Exception {
-        doors.gateway().reads(siblings("milk", "beer"));
+        servers.gateway().reads(siblings("milk", "beer"));
 
         HttpResponse<String> answer = put("beer", "Prefer", preference, "Accept", "multipart/mixed");
 
@@ -347,10 +348,10 @@ class WriteTableTest extends BothVersions {
 
     @Test
     void appliedWriteSucceedsEvenIfTheRepresentationCannotBeRead() throws Exception {
-        doors.gateway().reads(new ReadOutcome.QuorumNotMet(0, 1));
+        servers.gateway().reads(new ReadOutcome.QuorumNotMet(0, 1));
         assertThat(put("a", "Prefer", "return=representation").statusCode()).isEqualTo(204);
 
-        doors.gateway().reads(holding("a", "text/plain"));
+        servers.gateway().reads(holding("a", "text/plain"));
         assertThat(put("a", "Prefer", "return=representation", "Accept", "image/png")
                         .statusCode())
                 .isEqualTo(204);
@@ -359,19 +360,19 @@ class WriteTableTest extends BothVersions {
     @Test
     void malformedAcceptIsRefusedBeforeTheWrite() throws Exception {
         assertNotApplied(put("a", "Prefer", "return=representation", "Accept", "nonsense"), 400);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void headersOfAWriteHaveALimit() throws Exception {
         assertNotApplied(put("a", "X", "y".repeat(40_000)), 431);
         assertNotApplied(delete("X", "y".repeat(40_000)), 431);
-        assertThat(doors.gateway().writes()).isEmpty();
+        assertThat(servers.gateway().writes()).isEmpty();
     }
 
     @Test
     void conditionOfAPutDoesNotApplyToTheRepresentation() throws Exception {
-        doors.gateway().reads(holding("a", "text/plain"));
+        servers.gateway().reads(holding("a", "text/plain"));
 
         HttpResponse<String> answer = put("a", "Prefer", "return=representation", "If-None-Match", "\"old\"");
 
@@ -382,25 +383,25 @@ class WriteTableTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"/v1/keys/cart?version=1", "/v1/keys/cart?version=", "/v1/keys?key=cart&version="})
     void writeWithAVersionParameterIsRefused(String target) throws Exception {
-        HttpRequest.Builder request = doors.request(target);
+        HttpRequest.Builder request = servers.request(target);
 
         assertNotApplied(send(request.copy().DELETE()), 400);
         assertNotApplied(send(request.copy().PUT(BodyPublishers.noBody())), 400);
     }
 
     private HttpResponse<String> put(String value, String... headers) throws Exception {
-        HttpRequest.Builder request = doors.request("/v1/keys/cart").PUT(BodyPublishers.ofString(value));
+        HttpRequest.Builder request = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString(value));
         return send(headers.length == 0 ? request : request.headers(headers));
     }
 
     private HttpResponse<String> delete(String... headers) throws Exception {
-        HttpRequest.Builder request = doors.request("/v1/keys/cart").DELETE();
+        HttpRequest.Builder request = servers.request("/v1/keys/cart").DELETE();
         return send(headers.length == 0 ? request : request.headers(headers));
     }
 
     private ClientWrite onlyWrite() {
-        assertThat(doors.gateway().writes()).hasSize(1);
-        return doors.gateway().writes().get(0).write();
+        assertThat(servers.gateway().writes()).hasSize(1);
+        return servers.gateway().writes().get(0).write();
     }
 
     private static void assertNotApplied(HttpResponse<String> answer, int status) throws Exception {

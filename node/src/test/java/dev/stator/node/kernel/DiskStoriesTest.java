@@ -192,7 +192,7 @@ class DiskStoriesTest {
     }
 
     @Test
-    void loneScarceStoreTakesPutsUntilItIsFull() {
+    void loneScarceNodeTakesPutsUntilItIsFull() {
         Story lone = Story.of(1, 1, 1, "A");
         lone.disk(DiskState.SCARCE, "A");
         assertThat(lone.node("A").written(put("v")).owners()).isEqualTo(1);

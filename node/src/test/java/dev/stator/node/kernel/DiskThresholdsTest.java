@@ -33,7 +33,7 @@ class DiskThresholdsTest {
     }
 
     @Test
-    void roomDoesNotEndDoubt() {
+    void roomDoesNotEndQuarantine() {
         assertThat(DiskThresholds.next(IN_DOUBT, 0.3)).isEqualTo(IN_DOUBT);
         assertThat(DiskThresholds.next(IN_DOUBT, 0.99)).isEqualTo(IN_DOUBT);
     }

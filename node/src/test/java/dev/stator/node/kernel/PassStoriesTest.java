@@ -61,7 +61,7 @@ class PassStoriesTest {
     }
 
     @Test
-    void nodeInDoubtLeavesItsPlaceAsItIs() {
+    void nodeInQuarantineLeavesItsPlaceAsItIs() {
         put(200, LASTING, LARGE);
         story.pass(40_000);
         byte[] place = a.disk.note(NOTE).orElseThrow();

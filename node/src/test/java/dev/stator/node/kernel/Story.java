@@ -85,7 +85,7 @@ public final class Story {
     private final Map<DiskId, Member.State> states = new HashMap<>();
     private long nowMillis = 1_000;
     private long sequence;
-    private int lives;
+    private int generations;
     private boolean comparesTrees;
     private Lifetimes lifetimes = Lifetimes.USUAL;
 
@@ -313,7 +313,7 @@ public final class Story {
         boolean scansFail;
         public int scannedEntries;
         long readMillis; // of each read of a record
-        private int life;
+        private int generation;
         private long clockMillis;
         private boolean isClockOff;
         private boolean writesWait;
@@ -328,7 +328,7 @@ public final class Story {
         }
 
         private Shard start() {
-            lives++;
+            generations++;
             Shard next = new Shard(
                     new ShardConfig(id, 0, 1, settings, 1 << 20, 3, cacheBytes, 100, 1 << 20, 2, lifetimes), ports());
             next.start((peer, isSlow) -> {}, number -> drained = number, new Transfers.Permits() {
@@ -358,7 +358,7 @@ public final class Story {
 
         /** Starts a new life over the same disk. */
         void restart() {
-            life++;
+            generation++;
             settled = 0;
             shard = start();
             ring.ifPresent(this::see);
@@ -674,9 +674,9 @@ public final class Story {
 
         @Override
         public Timer after(long millis, Runnable task) {
-            int begun = life;
+            int begun = generation;
             Due due = new Due(nowMillis + millis, sequence++, () -> {
-                if (life == begun) {
+                if (generation == begun) {
                     task.run();
                 }
             });
@@ -715,7 +715,7 @@ public final class Story {
 
         @Override
         public long bits() {
-            return 0xA0_0000L + lives; // each life has another actor, and all runs are equal
+            return 0xA0_0000L + generations; // each life has another actor, and all runs are equal
         }
 
         @Override

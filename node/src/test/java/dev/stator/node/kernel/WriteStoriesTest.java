@@ -405,7 +405,7 @@ class WriteStoriesTest {
     }
 
     @Test
-    void tooFewStoresInReachIsAProvenRejection() {
+    void tooFewNodesInReachIsAProvenRejection() {
         story.node("A").cannotReach("B", "C");
 
         assertThat(story.node("A").write(put("v")))

@@ -45,7 +45,7 @@ final class GossipCluster {
     private final SplittableRandom chance;
     private final FrameBytes frameBytes = new FrameBytes();
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<DiskId, Node> byStore = new TreeMap<>();
+    private final Map<DiskId, Node> byDiskId = new TreeMap<>();
     private final MembershipSettings settings;
     private Roster roster = Roster.EMPTY;
     private long nowNanos;
@@ -71,15 +71,15 @@ final class GossipCluster {
         this.chance = new SplittableRandom(seed);
         List<Member> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            DiskId store = new DiskId(chance.nextLong(), chance.nextLong());
-            all.add(new Member(store, "n" + i, "z", 100, Member.State.ACTIVE, ENDPOINT));
+            DiskId diskId = new DiskId(chance.nextLong(), chance.nextLong());
+            all.add(new Member(diskId, "n" + i, "z", 100, Member.State.ACTIVE, ENDPOINT));
         }
         all.sort((a, b) -> a.id().compareTo(b.id()));
         roster = Roster.of(all, Set.of());
         for (Member member : all) {
             Node node = new Node(nodes.size(), member.id());
             nodes.add(node);
-            byStore.put(member.id(), node);
+            byDiskId.put(member.id(), node);
         }
     }
 
@@ -88,10 +88,11 @@ final class GossipCluster {
      * while.
      */
     GossipCluster start() {
-        MemberRecord[] lives = nodes.stream().map(node -> node.membership.own()).toArray(MemberRecord[]::new);
+        MemberRecord[] generations =
+                nodes.stream().map(node -> node.membership.own()).toArray(MemberRecord[]::new);
         for (Node node : nodes) {
             node.membership.ringChanged(roster, node.neighbours, new RingVersion(1, 1));
-            node.membership.believe(lives);
+            node.membership.believe(generations);
             at(chance.nextInt(settings.periodMillis()), node.membership::start);
         }
         return this;
@@ -99,14 +100,14 @@ final class GossipCluster {
 
     /** Lets the planner place three copies of each partition in three zones. Called before the start. */
     GossipCluster place(int partitions) {
-        List<WeightedDisk> stores = nodes.stream()
-                .map(node -> new WeightedDisk(node.store, "z" + node.index % 3, 100))
+        List<WeightedDisk> disks = nodes.stream()
+                .map(node -> new WeightedDisk(node.diskId, "z" + node.index % 3, 100))
                 .toList();
-        for (List<DiskId> owners : PlacementPlanner.plan(PlanRequest.initial(stores, 3, partitions))
-                .table()) {
+        for (List<DiskId> owners :
+                PlacementPlanner.plan(PlanRequest.initial(disks, 3, partitions)).table()) {
             owners.forEach(owner -> node(roster.indexOf(owner)).neighbours.addAll(owners));
         }
-        nodes.forEach(node -> node.neighbours.remove(node.store));
+        nodes.forEach(node -> node.neighbours.remove(node.diskId));
         return this;
     }
 
@@ -180,7 +181,7 @@ final class GossipCluster {
     final class Node
             implements Network, Timers, Clock, Randomness, BootCounter, Membership.Listener, SweepKeeper.SweepStorage {
         final int index;
-        final DiskId store;
+        final DiskId diskId;
         Membership membership;
         final Map<DiskId, Standing> standings = new TreeMap<>();
         final List<String> changes = new ArrayList<>();
@@ -193,7 +194,7 @@ final class GossipCluster {
         boolean isSuperseded;
         boolean isClockOff;
         boolean isCleared;
-        String doubt = "";
+        String quarantine = "";
         long groups;
         long clockAheadMillis;
         boolean recordsChanges;
@@ -204,23 +205,23 @@ final class GossipCluster {
         private long connectedAtNanos;
         private long sweepOnDisk;
         private @Nullable SweepKeeper sweepKeeper;
-        private int life;
+        private int generation;
         private boolean isGone;
         private long pausedUntilNanos;
         private boolean isPulling;
         private final List<Runnable> waiting = new ArrayList<>();
         private boolean isPaused;
 
-        Node(int index, DiskId store) {
+        Node(int index, DiskId diskId) {
             this.index = index;
-            this.store = store;
+            this.diskId = diskId;
             this.membership = born();
         }
 
         private Membership born() {
             standings.clear(); // a new process assumes that all members are well
             return new Membership(
-                    new GossipContext(store, settings, this, this, this),
+                    new GossipContext(diskId, settings, this, this, this),
                     new Generation(bootCounter, chance.nextLong()),
                     ENDPOINT,
                     this,
@@ -261,13 +262,13 @@ final class GossipCluster {
         }
 
         @Override
-        public void inDoubt(long heard, long born) {
-            doubt = heard + " of which " + born;
+        public void quarantine(long heard, long born) {
+            quarantine = heard + " of which " + born;
         }
 
         void kill() {
             isGone = true;
-            life++;
+            generation++;
         }
 
         void restart() {
@@ -347,9 +348,9 @@ final class GossipCluster {
         }
 
         private void onLoop(Runnable task) {
-            int begun = life;
+            int begun = generation;
             Runnable alive = () -> {
-                if (life == begun && !isGone) {
+                if (generation == begun && !isGone) {
                     task.run();
                 }
             };
@@ -361,16 +362,16 @@ final class GossipCluster {
         }
 
         Liveness seenAs(Node other) {
-            return standings.getOrDefault(other.store, Standing.GOOD).liveness();
+            return standings.getOrDefault(other.diskId, Standing.GOOD).liveness();
         }
 
         @Override
         public void send(DiskId to, Message message) {
             bytesSent += frameBytes.of(message);
             addressed.add(to);
-            Node target = byStore.get(to);
+            Node target = byDiskId.get(to);
             if (target != null) {
-                deliver(target, () -> target.membership.receive(store, (Gossip) message));
+                deliver(target, () -> target.membership.receive(diskId, (Gossip) message));
             }
         }
 
@@ -389,7 +390,7 @@ final class GossipCluster {
 
         @Override
         public void hasRing(DiskId member, RingVersion ring) {
-            Node from = byStore.get(member);
+            Node from = byDiskId.get(member);
             if (from == null || isPulling || ring.epoch() <= epoch()) {
                 return;
             }
@@ -404,9 +405,9 @@ final class GossipCluster {
         @Override
         public Timer after(long millis, Runnable task) {
             boolean[] cancelled = new boolean[1];
-            int begun = life;
+            int begun = generation;
             GossipCluster.this.at(millis, () -> {
-                if (!cancelled[0] && life == begun) {
+                if (!cancelled[0] && generation == begun) {
                     onLoop(() -> {
                         if (!cancelled[0]) {
                             task.run();
@@ -453,9 +454,9 @@ final class GossipCluster {
         @Override
         public void changed(MemberRecord before, MemberRecord now) {
             if (now.state() == MemberRecord.State.SUSPECT) {
-                everSuspected.add(now.store());
+                everSuspected.add(now.diskId());
             } else if (now.state() == MemberRecord.State.DEAD) {
-                everDead.add(now.store());
+                everDead.add(now.diskId());
             }
             if (recordsChanges) {
                 changes.add(before.state() + ">" + now.state());

@@ -89,7 +89,7 @@ class GossipScaleTest {
         node.restartAsking(3, 10);
         cluster.run(1_000);
 
-        assertThat(node.doubt).isEqualTo("500 of which 10");
+        assertThat(node.quarantine).isEqualTo("500 of which 10");
         assertThat(node.isCleared).isFalse();
     }
 
@@ -235,7 +235,7 @@ class GossipScaleTest {
     private static int healthy(GossipCluster cluster, int slow, Set<DiskId> among) {
         int healthy = 0;
         for (int index = slow; index < cluster.size(); index++) {
-            healthy += among.contains(cluster.node(index).store) ? 1 : 0;
+            healthy += among.contains(cluster.node(index).diskId) ? 1 : 0;
         }
         return healthy;
     }

@@ -25,7 +25,7 @@ class MemberTableTest {
     private static final Endpoint ENDPOINT = new Endpoint("localhost", 1, 2);
     private static final Profile PROFILE = new Profile(ENDPOINT, DiskState.OK);
     private static final int MEMBERS = 600; // more than there are buckets
-    private static final DiskId SELF = store(0);
+    private static final DiskId SELF = diskId(0);
 
     private final SplittableRandom random = new SplittableRandom(90);
     private final MemberTable table = new MemberTable();
@@ -47,10 +47,10 @@ class MemberTableTest {
     @Test
     void censusUsesThisNodesOwnSweep() {
         table.ringChanged(Roster.of(List.of(member(0), member(1)), Set.of()));
-        table.put(born(store(1), new Sweep(5, 4)), new Clock.WallTime(1));
+        table.put(born(diskId(1), new Sweep(5, 4)), new Clock.WallTime(1));
 
         assertThat(SweepCensus.of(table, SELF, new Sweep(7, 6)))
-                .isEqualTo(new SweepCensus(7, new Sweep(5, 4), List.of(store(1))));
+                .isEqualTo(new SweepCensus(7, new Sweep(5, 4), List.of(diskId(1))));
         assertThat(SweepCensus.of(table, SELF, Sweep.NONE)).isEqualTo(new SweepCensus(5, Sweep.NONE, List.of(SELF)));
     }
 
@@ -65,12 +65,12 @@ class MemberTableTest {
             assertThat(table.bucket(bucket))
                     .isEqualTo(all.stream()
                             .filter(MemberRecord::isHeard)
-                            .filter(record -> TableDigest.bucketOf(record.store()) == mine)
+                            .filter(record -> TableDigest.bucketOf(record.diskId()) == mine)
                             .toList());
         }
         Sweep own = new Sweep(random.nextLong(8, 9), random.nextLong(8));
         List<MemberRecord> told = all.stream()
-                .map(record -> record.store().equals(SELF) ? record.with(own) : record)
+                .map(record -> record.diskId().equals(SELF) ? record.with(own) : record)
                 .toList();
         long least = told.stream()
                 .mapToLong(record -> record.sweep().drained())
@@ -82,7 +82,7 @@ class MemberTableTest {
                         new Sweep(adopted(told).min().orElseThrow(), least),
                         told.stream()
                                 .filter(record -> record.sweep().drained() == least)
-                                .map(MemberRecord::store)
+                                .map(MemberRecord::diskId)
                                 .limit(16)
                                 .toList()));
     }
@@ -102,22 +102,22 @@ class MemberTableTest {
     }
 
     private MemberRecord record() {
-        DiskId store = table.roster().store(random.nextInt(table.roster().size()));
+        DiskId diskId = table.roster().diskId(random.nextInt(table.roster().size()));
         long adopted = random.nextLong(3, 9);
-        MemberRecord alive = born(store, new Sweep(adopted, random.nextLong(2, adopted)));
+        MemberRecord alive = born(diskId, new Sweep(adopted, random.nextLong(2, adopted)));
         return random.nextInt(5) == 0 ? alive.suspected(SELF) : alive;
     }
 
-    private MemberRecord born(DiskId store, Sweep sweep) {
-        return MemberRecord.born(store, new Generation(random.nextInt(1, 50), 1), PROFILE, RingVersion.NONE)
+    private MemberRecord born(DiskId diskId, Sweep sweep) {
+        return MemberRecord.born(diskId, new Generation(random.nextInt(1, 50), 1), PROFILE, RingVersion.NONE)
                 .with(sweep);
     }
 
     private static Member member(int number) {
-        return new Member(store(number), "n" + number, "z", 100, Member.State.ACTIVE, ENDPOINT);
+        return new Member(diskId(number), "n" + number, "z", 100, Member.State.ACTIVE, ENDPOINT);
     }
 
-    private static DiskId store(int number) {
+    private static DiskId diskId(int number) {
         return new DiskId(1, number);
     }
 }

@@ -75,7 +75,7 @@ class MembershipStoriesTest {
     }
 
     @Test
-    void restartedMemberIsAliveForAllInItsNextLife() {
+    void restartedMemberIsAliveForAllInItsNextGeneration() {
         GossipCluster cluster = started(20);
         cluster.node(3).kill();
         cluster.run(60_000);
@@ -85,12 +85,12 @@ class MembershipStoriesTest {
 
         assertThat(seen(cluster, 3)).containsOnly(Liveness.ALIVE);
         assertThat(cluster.nodes())
-                .allSatisfy(node -> assertThat(believed(node, cluster.node(3)).life())
-                        .isEqualTo(cluster.node(3).membership.own().life()));
+                .allSatisfy(node -> assertThat(believed(node, cluster.node(3)).generation())
+                        .isEqualTo(cluster.node(3).membership.own().generation()));
     }
 
     @Test
-    void memberThatRestartsTwiceInASecondIsKnownInItsLastLife() {
+    void memberThatRestartsTwiceInASecondIsKnownInItsLastGeneration() {
         GossipCluster cluster = started(10);
         cluster.node(3).restart();
         cluster.run(500);
@@ -98,13 +98,13 @@ class MembershipStoriesTest {
         cluster.run(10_000);
 
         assertThat(cluster.nodes()).allSatisfy(node -> {
-            assertThat(believed(node, cluster.node(3)).life().counter()).isEqualTo(3);
+            assertThat(believed(node, cluster.node(3)).generation().counter()).isEqualTo(3);
             assertThat(node.isSuperseded).isFalse();
         });
     }
 
     @Test
-    void probeOfAnEarlierLifeDoesNotAccuseTheNext() {
+    void probeOfAnEarlierGenerationDoesNotAccuseTheNext() {
         GossipCluster cluster = new GossipCluster(2, SEED).startCold();
         cluster.run(10_000);
         GossipCluster.Node node = cluster.node(0);
@@ -130,7 +130,7 @@ class MembershipStoriesTest {
         }
 
         for (GossipCluster.Node node : cluster.nodes()) {
-            assertThat(node.everSuspected).as("seen by member %d", node.index).isSubsetOf(cluster.node(3).store);
+            assertThat(node.everSuspected).as("seen by member %d", node.index).isSubsetOf(cluster.node(3).diskId);
             assertThat(node.changes.stream().filter(line -> line.startsWith("ALIVE>")))
                     .as("seen by member %d", node.index)
                     .hasSizeLessThanOrEqualTo(pauses);
@@ -199,13 +199,15 @@ class MembershipStoriesTest {
         cluster.run(100_000);
 
         for (int index = 5; index < 15; index++) {
-            assertThat(believed(cluster.node(0), cluster.node(index)).life().counter())
+            assertThat(believed(cluster.node(0), cluster.node(index))
+                            .generation()
+                            .counter())
                     .isEqualTo(2);
         }
     }
 
     @Test
-    void restoredDiskTakesTheLifeAfterTheRememberedOne() {
+    void restoredDiskTakesTheGenerationAfterTheRememberedOne() {
         GossipCluster cluster = new GossipCluster(5, SEED).startCold();
         cluster.node(3).restartAs(9);
         cluster.run(10_000);
@@ -216,7 +218,7 @@ class MembershipStoriesTest {
         assertThat(cluster.node(3).isSuperseded).isFalse();
         assertThat(cluster.node(3).bootCounter).as("counter on disk").isEqualTo(10);
         assertThat(cluster.nodes()).allSatisfy(node -> assertThat(
-                        believed(node, cluster.node(3)).life().counter())
+                        believed(node, cluster.node(3)).generation().counter())
                 .isEqualTo(10));
     }
 
@@ -224,11 +226,11 @@ class MembershipStoriesTest {
     void olderOfTwoProcessesOfOneNodeEnds() {
         GossipCluster cluster = started(5);
         GossipCluster.Node clone = cluster.node(3);
-        Generation later = new Generation(clone.membership.own().life().counter() + 1, 0);
+        Generation later = new Generation(clone.membership.own().generation().counter() + 1, 0);
 
         MemberRecord other = clone.membership.own().reborn(later);
         MemberRecord peer = cluster.node(0).membership.own();
-        clone.membership.receive(peer.store(), new Gossip.News(1, peer, List.of(other)));
+        clone.membership.receive(peer.diskId(), new Gossip.News(1, peer, List.of(other)));
 
         assertThat(clone.isSuperseded).isTrue();
     }
@@ -238,30 +240,30 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(5);
         cluster.run(10_000); // it is no longer starting
         GossipCluster.Node clone = cluster.node(3);
-        Generation own = clone.membership.own().life();
+        Generation own = clone.membership.own().generation();
 
-        clone.membership.lives().hearOf(new Generation(own.counter() - 1, 9));
-        clone.membership.lives().hearOf(own);
+        clone.membership.generations().hearOf(new Generation(own.counter() - 1, 9));
+        clone.membership.generations().hearOf(own);
         assertThat(clone.isSuperseded).isFalse();
-        assertThat(clone.membership.own().life()).isEqualTo(own);
-        clone.membership.lives().hearOf(new Generation(own.counter() + 1, 0));
+        assertThat(clone.membership.own().generation()).isEqualTo(own);
+        clone.membership.generations().hearOf(new Generation(own.counter() + 1, 0));
 
         assertThat(clone.isSuperseded).isTrue();
     }
 
     @Test
-    void startingProcessTakesTheLifeAfterTheOneInAHandshake() {
+    void startingProcessTakesTheGenerationAfterTheOneInAHandshake() {
         GossipCluster cluster = started(5);
         GossipCluster.Node node = cluster.node(3);
         node.restartAsking(2, 0);
-        assertThat(node.membership.lives().claimed()).isEqualTo(Generation.UNKNOWN);
+        assertThat(node.membership.generations().claimed()).isEqualTo(Generation.UNKNOWN);
 
-        node.membership.lives().hearOf(new Generation(7, 1));
+        node.membership.generations().hearOf(new Generation(7, 1));
         cluster.run(5_000);
 
         assertThat(node.isSuperseded).isFalse();
         assertThat(node.isCleared).isTrue();
-        assertThat(node.membership.lives().claimed().counter()).isEqualTo(8);
+        assertThat(node.membership.generations().claimed().counter()).isEqualTo(8);
     }
 
     @Test
@@ -269,10 +271,10 @@ class MembershipStoriesTest {
         GossipCluster cluster = started(5);
         GossipCluster.Node newer = cluster.node(3);
         MemberRecord own = newer.membership.own();
-        MemberRecord earlier = MemberRecord.born(own.store(), new Generation(0, 5), own.profile(), RingVersion.NONE);
+        MemberRecord earlier = MemberRecord.born(own.diskId(), new Generation(0, 5), own.profile(), RingVersion.NONE);
 
         MemberRecord peer = cluster.node(0).membership.own();
-        newer.membership.receive(peer.store(), new Gossip.News(1, peer, List.of(earlier.suspected(peer.store()))));
+        newer.membership.receive(peer.diskId(), new Gossip.News(1, peer, List.of(earlier.suspected(peer.diskId()))));
 
         assertThat(newer.isSuperseded).isFalse();
     }
@@ -283,13 +285,13 @@ class MembershipStoriesTest {
         GossipCluster.Node node = cluster.node(0);
         GossipCluster.Node peer = cluster.node(1);
 
-        node.membership.connected(peer.store, false);
-        assertThat(node.standings.get(peer.store)).isEqualTo(new Standing(Liveness.ALIVE, false, false, DiskState.OK));
+        node.membership.connected(peer.diskId, false);
+        assertThat(node.standings.get(peer.diskId)).isEqualTo(new Standing(Liveness.ALIVE, false, false, DiskState.OK));
 
         cluster.run(20_000);
         assertThat(node.everSuspected).as("other members reach the peer").isEmpty();
-        node.membership.connected(peer.store, true);
-        assertThat(node.standings.get(peer.store)).isEqualTo(Standing.GOOD);
+        node.membership.connected(peer.diskId, true);
+        assertThat(node.standings.get(peer.diskId)).isEqualTo(Standing.GOOD);
     }
 
     @Test
@@ -301,7 +303,7 @@ class MembershipStoriesTest {
 
         for (GossipCluster.Node node : cluster.nodes()) {
             assertThat(node.standings)
-                    .containsEntry(cluster.node(3).store, new Standing(Liveness.ALIVE, true, false, DiskState.FULL));
+                    .containsEntry(cluster.node(3).diskId, new Standing(Liveness.ALIVE, true, false, DiskState.FULL));
         }
     }
 
@@ -311,11 +313,11 @@ class MembershipStoriesTest {
         GossipCluster.Node node = cluster.node(0);
         GossipCluster.Node peer = cluster.node(1);
 
-        node.membership.slow(peer.store, true);
-        assertThat(node.standings.get(peer.store)).isEqualTo(new Standing(Liveness.ALIVE, true, true, DiskState.OK));
+        node.membership.slow(peer.diskId, true);
+        assertThat(node.standings.get(peer.diskId)).isEqualTo(new Standing(Liveness.ALIVE, true, true, DiskState.OK));
 
-        node.membership.slow(peer.store, false);
-        assertThat(node.standings.get(peer.store)).isEqualTo(Standing.GOOD);
+        node.membership.slow(peer.diskId, false);
+        assertThat(node.standings.get(peer.diskId)).isEqualTo(Standing.GOOD);
     }
 
     @Test
@@ -338,18 +340,18 @@ class MembershipStoriesTest {
         MemberRecord stranger = MemberRecord.born(
                 new DiskId(99, 99), new Generation(1, 1), node.membership.own().profile(), RingVersion.NONE);
 
-        node.membership.receive(stranger.store(), new Gossip.News(1, stranger, List.of()));
+        node.membership.receive(stranger.diskId(), new Gossip.News(1, stranger, List.of()));
 
         assertThat(node.membership.members()).hasSize(3);
-        assertThat(node.standings).doesNotContainKey(stranger.store());
+        assertThat(node.standings).doesNotContainKey(stranger.diskId());
     }
 
     @Test
     void newsThatClaimsAnotherSenderIsDropped() {
         GossipCluster cluster = started(3);
-        MemberRecord liar = cluster.node(2).membership.own().suspected(cluster.node(1).store);
+        MemberRecord liar = cluster.node(2).membership.own().suspected(cluster.node(1).diskId);
 
-        cluster.node(0).membership.receive(cluster.node(1).store, new Gossip.News(1, liar, List.of()));
+        cluster.node(0).membership.receive(cluster.node(1).diskId, new Gossip.News(1, liar, List.of()));
 
         assertThat(seen(cluster, 2)).containsOnly(Liveness.ALIVE);
     }

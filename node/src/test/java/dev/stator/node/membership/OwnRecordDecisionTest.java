@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 class OwnRecordDecisionTest {
     private static final DiskId SELF = new DiskId(1, 1);
     private static final DiskId OTHER = new DiskId(1, 2);
-    private static final MemberRecord OWN = life(5, 50);
+    private static final MemberRecord OWN = generation(5, 50);
 
-    private static MemberRecord life(long counter, long random) {
+    private static MemberRecord generation(long counter, long random) {
         Profile profile = new Profile(new Endpoint("a", 1, 2), DiskState.OK);
         return MemberRecord.born(SELF, new Generation(counter, random), profile, RingVersion.NONE);
     }
@@ -32,20 +32,20 @@ class OwnRecordDecisionTest {
     }
 
     @Test
-    void startingMemberTakesTheLifeAfterTheOneItHearsOf() {
-        assertThat(OwnRecordDecision.on(OWN, life(4, 99), true)).isEqualTo(OwnRecordDecision.NO_CHANGE);
-        assertThat(OwnRecordDecision.on(OWN, life(5, 1), true)).isEqualTo(OwnRecordDecision.TAKE_NEXT);
-        assertThat(OwnRecordDecision.on(OWN, life(9, 1).suspected(OTHER).confirmedDead(), true))
+    void startingMemberTakesTheGenerationAfterTheOneItHearsOf() {
+        assertThat(OwnRecordDecision.on(OWN, generation(4, 99), true)).isEqualTo(OwnRecordDecision.NO_CHANGE);
+        assertThat(OwnRecordDecision.on(OWN, generation(5, 1), true)).isEqualTo(OwnRecordDecision.TAKE_NEXT);
+        assertThat(OwnRecordDecision.on(OWN, generation(9, 1).suspected(OTHER).confirmedDead(), true))
                 .isEqualTo(OwnRecordDecision.TAKE_NEXT);
     }
 
     @Test
-    void runningMemberEndsForALaterLifeAndIgnoresEarlierOnes() {
-        assertThat(OwnRecordDecision.on(OWN, life(6, 1), false)).isEqualTo(OwnRecordDecision.STOP);
-        assertThat(OwnRecordDecision.on(OWN, life(5, 51), false))
+    void runningMemberEndsForALaterGenerationAndIgnoresEarlierOnes() {
+        assertThat(OwnRecordDecision.on(OWN, generation(6, 1), false)).isEqualTo(OwnRecordDecision.STOP);
+        assertThat(OwnRecordDecision.on(OWN, generation(5, 51), false))
                 .as("the life with the smaller random number ends")
                 .isEqualTo(OwnRecordDecision.STOP);
-        assertThat(OwnRecordDecision.on(OWN, life(5, 49), false)).isEqualTo(OwnRecordDecision.NO_CHANGE);
-        assertThat(OwnRecordDecision.on(OWN, life(4, 99), false)).isEqualTo(OwnRecordDecision.NO_CHANGE);
+        assertThat(OwnRecordDecision.on(OWN, generation(5, 49), false)).isEqualTo(OwnRecordDecision.NO_CHANGE);
+        assertThat(OwnRecordDecision.on(OWN, generation(4, 99), false)).isEqualTo(OwnRecordDecision.NO_CHANGE);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a starting node may go on, when it is in doubt, and what it says meanwhile (PROTOCOL rule 20). */
 class RollbackCheckTest {
-    private static final Generation LIFE = new Generation(3, 3);
+    private static final Generation GENERATION = new Generation(3, 3);
     private static final Generation BEFORE = new Generation(2, 2);
     private static final long BORN = 100;
     private static final DiskId SELF = new DiskId(0, 1);
@@ -24,7 +24,7 @@ class RollbackCheckTest {
     private long nowMillis = 5_000;
     private long synced = BORN;
     private int cleared;
-    private final List<String> doubts = new ArrayList<>();
+    private final List<String> quarantines = new ArrayList<>();
 
     private final Clock clock = new Clock() {
         @Override
@@ -40,7 +40,12 @@ class RollbackCheckTest {
 
     private RollbackCheck past(RollbackCheck.Phase phase) {
         return new RollbackCheck(
-                clock, phase, BORN, () -> synced, () -> cleared++, (heard, born) -> doubts.add(heard + ">" + born));
+                clock,
+                phase,
+                BORN,
+                () -> synced,
+                () -> cleared++,
+                (heard, born) -> quarantines.add(heard + ">" + born));
     }
 
     /**
@@ -74,7 +79,7 @@ class RollbackCheckTest {
             for (long at : new long[] {0, 299, 300, 999, 1_000, 2_999, 3_000}) {
                 nowMillis = begun + at;
                 past.review(roster(), SELF, cut::contains);
-                if (lived < 0 && past.phase() == RollbackCheck.Phase.LIVING) {
+                if (lived < 0 && past.phase() == RollbackCheck.Phase.SERVING) {
                     lived = at;
                 }
             }
@@ -88,16 +93,16 @@ class RollbackCheckTest {
     void nodeWithoutARingDoesNotWait() {
         RollbackCheck past = past(RollbackCheck.Phase.ASKING);
 
-        past.review(Roster.EMPTY, SELF, store -> false);
+        past.review(Roster.EMPTY, SELF, diskId -> false);
 
-        assertThat(past.phase()).isEqualTo(RollbackCheck.Phase.LIVING);
+        assertThat(past.phase()).isEqualTo(RollbackCheck.Phase.SERVING);
     }
 
     /** @param heard what others remember of the node, which had 100 groups */
-    private record Hearing(SyncedGroups heard, boolean isDoubt) {}
+    private record Hearing(SyncedGroups heard, boolean isQuarantine) {}
 
     @Test
-    void moreRememberedGroupsMeanDoubtInAnyLife() {
+    void moreRememberedGroupsMeanQuarantineInAnyGeneration() {
         List<Hearing> rows = List.of(
                 new Hearing(SyncedGroups.NONE, false),
                 new Hearing(new SyncedGroups(BEFORE, 50, 100, 0), false),
@@ -106,63 +111,63 @@ class RollbackCheckTest {
                 new Hearing(new SyncedGroups(new Generation(9, 9), 200, 200, 0), true));
 
         for (Hearing row : rows) {
-            for (RollbackCheck.Phase phase : List.of(RollbackCheck.Phase.ASKING, RollbackCheck.Phase.LIVING)) {
+            for (RollbackCheck.Phase phase : List.of(RollbackCheck.Phase.ASKING, RollbackCheck.Phase.SERVING)) {
                 RollbackCheck past = past(phase);
-                doubts.clear();
+                quarantines.clear();
 
-                past.heard(LIFE, SyncedGroups.NONE, row.heard());
-                past.heard(LIFE, SyncedGroups.NONE, row.heard());
+                past.heard(GENERATION, SyncedGroups.NONE, row.heard());
+                past.heard(GENERATION, SyncedGroups.NONE, row.heard());
 
-                assertThat(doubts).as(phase + " " + row).hasSize(row.isDoubt() ? 1 : 0);
-                past.review(roster(), SELF, store -> true);
+                assertThat(quarantines).as(phase + " " + row).hasSize(row.isQuarantine() ? 1 : 0);
+                past.review(roster(), SELF, diskId -> true);
                 nowMillis += 60_000;
-                past.review(roster(), SELF, store -> true);
-                assertThat(past.phase() == RollbackCheck.Phase.IN_DOUBT)
+                past.review(roster(), SELF, diskId -> true);
+                assertThat(past.phase() == RollbackCheck.Phase.QUARANTINED)
                         .as(phase + " " + row)
-                        .isEqualTo(row.isDoubt());
+                        .isEqualTo(row.isQuarantine());
             }
         }
-        assertThat(doubts).containsExactly("200>100");
+        assertThat(quarantines).containsExactly("200>100");
     }
 
     @Test
-    void groupsOfThisLifeAreNoReasonForDoubt() {
-        RollbackCheck past = past(RollbackCheck.Phase.LIVING);
+    void groupsOfThisGenerationAreNoReasonForQuarantine() {
+        RollbackCheck past = past(RollbackCheck.Phase.SERVING);
         synced = 500;
-        SyncedGroups told = past.told(LIFE, SyncedGroups.NONE);
+        SyncedGroups told = past.told(GENERATION, SyncedGroups.NONE);
 
-        past.heard(LIFE, told, told);
+        past.heard(GENERATION, told, told);
 
-        assertThat(told).isEqualTo(new SyncedGroups(LIFE, 100, 500, 0));
-        assertThat(doubts).isEmpty();
+        assertThat(told).isEqualTo(new SyncedGroups(GENERATION, 100, 500, 0));
+        assertThat(quarantines).isEmpty();
     }
 
     @Test
-    void lifeTakenWhileServingBeginsWithAllReportedGroups() {
-        RollbackCheck past = past(RollbackCheck.Phase.LIVING);
+    void generationTakenWhileServingBeginsWithAllReportedGroups() {
+        RollbackCheck past = past(RollbackCheck.Phase.SERVING);
         synced = 500;
         SyncedGroups told = past.told(BEFORE, SyncedGroups.NONE);
 
-        SyncedGroups next = past.told(LIFE, told);
-        past.heard(LIFE, next, told);
+        SyncedGroups next = past.told(GENERATION, told);
+        past.heard(GENERATION, next, told);
 
         assertThat(next.atStart()).isEqualTo(500);
-        assertThat(doubts).isEmpty();
+        assertThat(quarantines).isEmpty();
     }
 
     @Test
     void askingNodeReportsNoGroups() {
-        assertThat(past(RollbackCheck.Phase.ASKING).told(LIFE, SyncedGroups.NONE))
+        assertThat(past(RollbackCheck.Phase.ASKING).told(GENERATION, SyncedGroups.NONE))
                 .isEqualTo(SyncedGroups.NONE);
-        RollbackCheck inDoubt = past(RollbackCheck.Phase.IN_DOUBT);
-        assertThat(inDoubt.isSilent()).isTrue();
-        assertThat(inDoubt.told(LIFE, SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
+        RollbackCheck quarantine = past(RollbackCheck.Phase.QUARANTINED);
+        assertThat(quarantine.isSilent()).isTrue();
+        assertThat(quarantine.told(GENERATION, SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
 
-        inDoubt.claim();
+        quarantine.claim();
         synced = 130; // for the note of its doubt, for example
 
-        assertThat(inDoubt.isSilent()).isFalse();
-        assertThat(inDoubt.told(LIFE, SyncedGroups.NONE)).isEqualTo(SyncedGroups.begun(LIFE, BORN));
+        assertThat(quarantine.isSilent()).isFalse();
+        assertThat(quarantine.told(GENERATION, SyncedGroups.NONE)).isEqualTo(SyncedGroups.begun(GENERATION, BORN));
     }
 
     @Test
@@ -179,8 +184,8 @@ class RollbackCheckTest {
     private static Roster roster() {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= 4; i++) {
-            DiskId store = new DiskId(0, i);
-            members.add(new Member(store, "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
+            DiskId diskId = new DiskId(0, i);
+            members.add(new Member(diskId, "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
         }
         return Roster.of(members, Set.of());
     }

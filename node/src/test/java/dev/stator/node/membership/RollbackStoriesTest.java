@@ -36,7 +36,7 @@ class RollbackStoriesTest {
 
     private static MemberRecord seenBy(GossipCluster.Node node, GossipCluster.Node other) {
         return node.membership.members().stream()
-                .filter(seen -> seen.record().store().equals(other.store))
+                .filter(seen -> seen.record().diskId().equals(other.diskId))
                 .findFirst()
                 .orElseThrow()
                 .record();
@@ -48,7 +48,7 @@ class RollbackStoriesTest {
 
         assertThat(cluster.nodes()).allSatisfy(node -> {
             assertThat(node.isCleared).isTrue();
-            assertThat(node.doubt).isEmpty();
+            assertThat(node.quarantine).isEmpty();
         });
         assertThat(seenBy(cluster.node(0), cluster.node(3)).groups().synced()).isEqualTo(150);
         assertThat(seenBy(cluster.node(0), cluster.node(3)).groups().atStart()).isEqualTo(100);
@@ -64,29 +64,29 @@ class RollbackStoriesTest {
         cluster.run(1_000);
 
         assertThat(cluster.node(3).isCleared).isTrue();
-        assertThat(cluster.node(3).doubt).isEmpty();
+        assertThat(cluster.node(3).quarantine).isEmpty();
     }
 
     @Test
-    void restoredNodeIsInDoubtBeforeItServes() {
+    void restoredNodeIsQuarantinedBeforeItServes() {
         GossipCluster cluster = running();
-        Generation before = seenBy(cluster.node(0), cluster.node(3)).life();
+        Generation before = seenBy(cluster.node(0), cluster.node(3)).generation();
 
         cluster.node(3).restartAsking(1, 120);
         cluster.run(60_000);
 
         assertThat(cluster.node(3).isCleared).isFalse();
-        assertThat(cluster.node(3).doubt).isEqualTo("150 of which 120");
+        assertThat(cluster.node(3).quarantine).isEqualTo("150 of which 120");
         for (int i = 0; i < 3; i++) {
             MemberRecord seen = seenBy(cluster.node(i), cluster.node(3));
             assertThat(seen.profile().disk()).isEqualTo(DiskState.IN_DOUBT);
-            assertThat(seen.life().isAfter(before)).isTrue();
+            assertThat(seen.generation().isAfter(before)).isTrue();
             assertThat(seen.groups().before()).isEqualTo(150);
         }
     }
 
     @Test
-    void isolatedNodeServesAloneAndIsInDoubtLater() {
+    void isolatedNodeServesAloneAndIsQuarantinedLater() {
         GossipCluster cluster = running();
         cluster.split(island -> island == 3);
         cluster.run(1_000);
@@ -100,7 +100,7 @@ class RollbackStoriesTest {
         cluster.heal();
         cluster.run(60_000);
 
-        assertThat(cluster.node(3).doubt).isEqualTo("150 of which 120");
+        assertThat(cluster.node(3).quarantine).isEqualTo("150 of which 120");
     }
 
     @Test
@@ -112,7 +112,7 @@ class RollbackStoriesTest {
         first.restartAsking(3, 150);
         cluster.nodes().stream()
                 .filter(other -> other != first)
-                .forEach(other -> first.membership.connected(other.store, false));
+                .forEach(other -> first.membership.connected(other.diskId, false));
         cluster.run(900);
         assertThat(first.isCleared).isFalse();
         cluster.run(300);
@@ -131,7 +131,7 @@ class RollbackStoriesTest {
         }
         cluster.run(200);
 
-        assertThat(cluster.nodes()).allMatch(node -> node.isCleared && node.doubt.isEmpty());
+        assertThat(cluster.nodes()).allMatch(node -> node.isCleared && node.quarantine.isEmpty());
     }
 
     @Test
@@ -151,15 +151,15 @@ class RollbackStoriesTest {
     }
 
     @Test
-    void copyOfAnOlderDiskIsInDoubtAndSilent() {
+    void copyOfAnOlderDiskIsQuarantinedAndSilent() {
         GossipCluster cluster = running();
         MemberRecord original = cluster.node(3).membership.own();
         RollbackCheck copy = new RollbackCheck(
                 cluster.node(3), RollbackCheck.Phase.ASKING, 120, () -> 120, () -> {}, (heard, born) -> {});
 
-        copy.heard(new Generation(2, 7), SyncedGroups.NONE, new SyncedGroups(original.life(), 100, 150, 0));
+        copy.heard(new Generation(2, 7), SyncedGroups.NONE, new SyncedGroups(original.generation(), 100, 150, 0));
 
-        assertThat(copy.phase()).isEqualTo(RollbackCheck.Phase.IN_DOUBT);
+        assertThat(copy.phase()).isEqualTo(RollbackCheck.Phase.QUARANTINED);
         assertThat(copy.isSilent()).isTrue();
         assertThat(copy.told(new Generation(2, 7), SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
     }
@@ -178,11 +178,11 @@ class RollbackStoriesTest {
         cluster.node(3).restartAsking(3, 120);
         cluster.run(5_000);
 
-        assertThat(cluster.node(3).doubt).isEqualTo("150 of which 120");
+        assertThat(cluster.node(3).quarantine).isEqualTo("150 of which 120");
     }
 
     private static DiskState ownDisk(GossipCluster.Node node) {
-        return node.standings.getOrDefault(node.store, Standing.GOOD).disk();
+        return node.standings.getOrDefault(node.diskId, Standing.GOOD).disk();
     }
 
     /** Stops a node, and lets the others see it leave. */
@@ -198,7 +198,7 @@ class RollbackStoriesTest {
         List<Member> members = new ArrayList<>();
         for (GossipCluster.Node node : cluster.nodes()) {
             Member.State state = node.index == 3 ? stateOfThird : Member.State.ACTIVE;
-            members.add(new Member(node.store, "n" + node.index, "z", 100, state, new Endpoint("host", 8443, 7000)));
+            members.add(new Member(node.diskId, "n" + node.index, "z", 100, state, new Endpoint("host", 8443, 7000)));
         }
         members.sort(Comparator.comparing(Member::id));
         Roster roster = Roster.of(members, Set.of());
@@ -210,7 +210,7 @@ class RollbackStoriesTest {
     }
 
     @Test
-    void storeThatHasLeftIsInDoubtOnAnOlderDiskAndNotOnItsLast() {
+    void nodeThatHasLeftIsQuarantinedOnAnOlderDiskAndNotOnItsLast() {
         for (long groups : new long[] {120, 150}) {
             GossipCluster cluster = running();
             GossipCluster.Node back = left(cluster);
@@ -219,12 +219,12 @@ class RollbackStoriesTest {
             cluster.run(5_000);
 
             assertThat(back.isCleared).isEqualTo(groups == 150);
-            assertThat(back.doubt.isEmpty()).isEqualTo(groups == 150);
+            assertThat(back.quarantine.isEmpty()).isEqualTo(groups == 150);
         }
     }
 
     @Test
-    void storeThatIsAMemberAgainIsInDoubtOnAnOlderDisk() {
+    void nodeThatIsAMemberAgainIsQuarantinedOnAnOlderDisk() {
         GossipCluster cluster = running();
         GossipCluster.Node back = left(cluster);
         see(cluster, Member.State.ACTIVE, 3);
@@ -233,9 +233,9 @@ class RollbackStoriesTest {
         back.restartAsking(1, 120);
         cluster.run(5_000);
 
-        assertThat(back.doubt).isNotEmpty();
+        assertThat(back.quarantine).isNotEmpty();
         SyncedGroups groups =
-                Objects.requireNonNull(cluster.node(0).membership.groups().get(back.store));
+                Objects.requireNonNull(cluster.node(0).membership.groups().get(back.diskId));
         assertThat(groups.synced()).isEqualTo(150);
     }
 }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 class MemberRecordTest {
     private static final int CASES = 50_000;
-    private static final DiskId STORE = new DiskId(1, 1);
+    private static final DiskId DISK_ID = new DiskId(1, 1);
     private static final Profile PROFILE = new Profile(new Endpoint("a", 1, 2), DiskState.OK);
     private static final MemberRecord BORN =
-            MemberRecord.born(STORE, new Generation(3, 7), PROFILE, new RingVersion(5, 5));
+            MemberRecord.born(DISK_ID, new Generation(3, 7), PROFILE, new RingVersion(5, 5));
 
     private static DiskId accuser(int number) {
         return new DiskId(2, number);
@@ -34,7 +34,7 @@ class MemberRecordTest {
         }
         long adopted = random.nextInt(3);
         return new MemberRecord(
-                STORE,
+                DISK_ID,
                 new Generation(random.nextInt(2), random.nextInt(2) - 1),
                 random.nextInt(2),
                 state,
@@ -117,7 +117,7 @@ class MemberRecordTest {
             Random random = new Random(seed);
             MemberRecord a = drawn(random);
             MemberRecord b = drawn(random);
-            boolean isSame = a.life().equals(b.life())
+            boolean isSame = a.generation().equals(b.generation())
                     && a.refutation() == b.refutation()
                     && a.state() == b.state()
                     && a.profile().equals(b.profile());
@@ -136,7 +136,7 @@ class MemberRecordTest {
                     random.nextBoolean() ? drawn(random) : a.with(new SyncedGroups(new Generation(9, 9), 9, 9, 9));
             boolean isSame = TableDigest.of(List.of(a)).equals(TableDigest.of(List.of(b)));
             boolean hasNews = a.isNewsTo(b) || b.isNewsTo(a);
-            boolean differsInProfileOnly = a.life().equals(b.life())
+            boolean differsInProfileOnly = a.generation().equals(b.generation())
                     && a.refutation() == b.refutation()
                     && a.state() == b.state()
                     && !a.profile().equals(b.profile()); // no member has two profiles under one refutation
@@ -161,7 +161,7 @@ class MemberRecordTest {
     }
 
     @Test
-    void laterLifeOverridesAllClaimsOfAnEarlierOne() {
+    void laterGenerationOverridesAllClaimsOfAnEarlierOne() {
         MemberRecord dead =
                 BORN.refuted(BORN.suspected(accuser(1))).suspected(accuser(2)).confirmedDead();
 
@@ -174,7 +174,7 @@ class MemberRecordTest {
 
     @Test
     void unheardRecordIsOverriddenByAnyClaim() {
-        MemberRecord unheard = MemberRecord.unheard(STORE, PROFILE);
+        MemberRecord unheard = MemberRecord.unheard(DISK_ID, PROFILE);
 
         assertThat(unheard.isHeard()).isFalse();
         assertThat(BORN.overrides(unheard)).isTrue();

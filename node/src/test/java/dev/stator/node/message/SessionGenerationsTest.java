@@ -12,7 +12,7 @@ class SessionGenerationsTest {
     private static final Generation SAME_COUNTER = new Generation(5, -1); // unsigned: the larger random bits
 
     @Test
-    void earlierLifeIsRefusedWithTheLaterOne() {
+    void earlierGenerationIsRefusedWithTheLaterOne() {
         assertThat(refusal(NONE, NONE)).isEqualTo("no");
         assertThat(refusal(EARLIER, NONE)).as("no life is known").isEqualTo("no");
         assertThat(refusal(EARLIER, EARLIER)).isEqualTo("no");
@@ -21,19 +21,21 @@ class SessionGenerationsTest {
     }
 
     @Test
-    void largerRandomBitsMakeTheLaterLife() {
+    void largerRandomBitsMakeTheLaterGeneration() {
         assertThat(refusal(LATER, SAME_COUNTER)).isEqualTo("for 5.ffffffffffffffff");
         assertThat(refusal(SAME_COUNTER, LATER)).isEqualTo("no");
     }
 
     @Test
-    void nodeWithoutAClaimedLifeIsNotRefused() { // it is still asking its peers, or is in doubt (PROTOCOL rule 20)
+    void
+            nodeWithoutAClaimedGenerationIsNotRefused() { // it is still asking its peers, or is in doubt (PROTOCOL rule
+                                                          // 20)
         assertThat(refusal(NONE, LATER)).isEqualTo("no");
         assertThat(news(NONE, LATER)).isEqualTo("none");
     }
 
     @Test
-    void eachEndHearsOfItsOwnLaterLife() {
+    void eachEndHearsOfItsOwnLaterGeneration() {
         assertThat(news(EARLIER, LATER)).isEqualTo("5.1");
         assertThat(news(LATER, SAME_COUNTER)).isEqualTo("5.ffffffffffffffff");
         assertThat(news(LATER, EARLIER)).isEqualTo("none");
@@ -42,7 +44,7 @@ class SessionGenerationsTest {
     }
 
     @Test
-    void refusedEndHearsTheLaterLifeToo() {
+    void refusedEndHearsTheLaterGenerationToo() {
         SessionGenerations knows = new SessionGenerations(LATER, LATER);
         SessionGenerations isOver = new SessionGenerations(EARLIER, NONE);
 

@@ -15,7 +15,7 @@ class SyncedGroupsTest {
     private record Row(SyncedGroups heard, boolean lacks) {}
 
     @Test
-    void lifeLacksGroupsThatWereReportedBeforeIt() {
+    void generationLacksGroupsThatWereReportedBeforeIt() {
         List<Row> rows = List.of(
                 new Row(SyncedGroups.NONE, false),
                 new Row(new SyncedGroups(FIRST, 10, 50, 0), false),
@@ -33,7 +33,7 @@ class SyncedGroupsTest {
     }
 
     @Test
-    void laterLifeKeepsTheCountOfEarlierOnes() {
+    void laterGenerationKeepsTheCountOfEarlierOnes() {
         SyncedGroups earlier = new SyncedGroups(FIRST, 10, 70, 5);
         SyncedGroups later = SyncedGroups.begun(SECOND, 50);
 

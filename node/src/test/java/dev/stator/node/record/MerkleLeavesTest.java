@@ -37,7 +37,7 @@ class MerkleLeavesTest {
         for (int run = 0; run < 50; run++) {
             int partitions = 1 << random.nextInt(4);
             MemoryTables disk = new MemoryTables();
-            for (int life = 1; life <= 4; life++) {
+            for (int generation = 1; generation <= 4; generation++) {
                 ManualStorage storage = new ManualStorage(disk);
                 MerkleLeaves leaves = new MerkleLeaves(storage, partitions, 1, 1 + random.nextInt(4));
                 Records records =
@@ -47,7 +47,7 @@ class MerkleLeavesTest {
                         records.dropPartition(
                                 random.nextInt(partitions), partitions, List.of(), Storage.Progress.UNWATCHED);
                     }
-                    step(records, storage, random, new Actor(life, random.nextInt(3)));
+                    step(records, storage, random, new Actor(generation, random.nextInt(3)));
                 }
                 for (MemoryTables prefix : storage.prefixes()) {
                     assertThat(prefix.wrongLeaves(partitions))

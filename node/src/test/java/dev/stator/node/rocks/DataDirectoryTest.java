@@ -24,17 +24,17 @@ class DataDirectoryTest {
     void newDirectoryGetsAnIdentityAndKeepsIt(@TempDir Path parent) throws IOException {
         DiskId first;
         try (DataDirectory made = DataDirectory.open(parent.resolve("a/b"), OURS)) {
-            first = made.storeId();
+            first = made.diskId();
         }
         DiskId again;
         try (DataDirectory opened = DataDirectory.open(parent.resolve("a/b"), OURS)) {
-            again = opened.storeId();
+            again = opened.diskId();
             assertThat(opened.settings()).isEqualTo(OURS);
             assertThat(opened.ring()).isEmpty();
         }
         DiskId other;
         try (DataDirectory another = DataDirectory.open(parent.resolve("c"), OURS)) {
-            other = another.storeId();
+            other = another.diskId();
         }
 
         assertThat(again).isEqualTo(first);
@@ -73,9 +73,9 @@ class DataDirectoryTest {
 
     @Test
     void everyStartRaisesTheBootCounter(@TempDir Path path) throws IOException {
-        for (long life = 1; life < 4; life++) {
+        for (long generation = 1; generation < 4; generation++) {
             try (DataDirectory directory = DataDirectory.open(path, OURS)) {
-                assertThat(directory.countBoot()).isEqualTo(life);
+                assertThat(directory.countBoot()).isEqualTo(generation);
             }
         }
         try (DataDirectory directory = DataDirectory.open(path, OURS)) {

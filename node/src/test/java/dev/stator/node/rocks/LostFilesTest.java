@@ -127,7 +127,7 @@ class LostFilesTest {
     }
 
     @Test
-    void storeWithoutAnyRingStartsAndWaitsForOne() throws IOException {
+    void nodeWithoutAnyRingStartsAndWaitsForOne() throws IOException {
         copyWithout("ring", ring -> {
             Files.delete(ring);
             Files.delete(copy.resolve("ring.previous"));

@@ -66,13 +66,14 @@ final class TestRecords {
     }
 
     static RingState ring(long epoch) {
-        DiskId store = new DiskId(1, 2);
+        DiskId diskId = new DiskId(1, 2);
         return new RingState(
                 "cluster-1",
                 new RingEpoch(epoch),
                 1,
-                List.of(new Member(store, "n1", "z1", 100, Member.State.ACTIVE, new Endpoint("127.0.0.1", 8443, 7000))),
-                List.of(Placement.stable(1, List.of(store)), Placement.stable(1, List.of(store))),
+                List.of(new Member(
+                        diskId, "n1", "z1", 100, Member.State.ACTIVE, new Endpoint("127.0.0.1", 8443, 7000))),
+                List.of(Placement.stable(1, List.of(diskId)), Placement.stable(1, List.of(diskId))),
                 Set.of());
     }
 }

@@ -62,7 +62,7 @@ class PeerGateTest {
 
     /** The fates of a message from a peer that has compared, from one that has not, and in doubt. */
     private record Row(
-            Message message, PeerGate.Verdict compared, PeerGate.Verdict stranger, PeerGate.Verdict inDoubt) {}
+            Message message, PeerGate.Verdict compared, PeerGate.Verdict stranger, PeerGate.Verdict quarantine) {}
 
     @Test
     void fateOfReceivedMessages() {
@@ -76,8 +76,8 @@ class PeerGateTest {
         for (Row row : rows) {
             assertThat(PeerGate.ofReceived(row.message(), false, true)).isEqualTo(row.compared());
             assertThat(PeerGate.ofReceived(row.message(), false, false)).isEqualTo(row.stranger());
-            assertThat(PeerGate.ofReceived(row.message(), true, true)).isEqualTo(row.inDoubt());
-            assertThat(PeerGate.ofReceived(row.message(), true, false)).isEqualTo(row.inDoubt());
+            assertThat(PeerGate.ofReceived(row.message(), true, true)).isEqualTo(row.quarantine());
+            assertThat(PeerGate.ofReceived(row.message(), true, false)).isEqualTo(row.quarantine());
         }
     }
 
@@ -91,7 +91,7 @@ class PeerGateTest {
 
     /** The write was carried out when it first came, so NOT_ME would tell the user wrongly that nothing was done. */
     @Test
-    void nodeInDoubtDoesNotAnswerForwardedWrites() {
+    void nodeInQuarantineDoesNotAnswerForwardedWrites() {
         compared.add(OTHER);
         peerGate.receive(OTHER, FORWARD, false, 1);
         assertThat(heard).containsExactly(FORWARD);
@@ -103,7 +103,7 @@ class PeerGateTest {
     }
 
     @Test
-    void nodeInDoubtRefusesRequestsAndSendsNothing() {
+    void nodeInQuarantineRefusesRequestsAndSendsNothing() {
         compared.add(OTHER);
 
         peerGate.receive(OTHER, WRITE, true, 7);

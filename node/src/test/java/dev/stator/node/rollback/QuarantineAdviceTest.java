@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
  * rule 20).
  */
 class QuarantineAdviceTest {
-    private static final Standing DOUBT = new Standing(Liveness.ALIVE, true, false, DiskState.IN_DOUBT);
+    private static final Standing QUARANTINE = new Standing(Liveness.ALIVE, true, false, DiskState.IN_DOUBT);
     private static final Standing DEAD = Standing.GONE;
     private static final Standing SUSPECT = new Standing(Liveness.SUSPECT, true, false, DiskState.OK);
-    private static final Set<DiskId> ALL = Set.of(store(1), store(2), store(3), store(4), store(5));
+    private static final Set<DiskId> ALL = Set.of(diskId(1), diskId(2), diskId(3), diskId(4), diskId(5));
     private static final Standing CUT = new Standing(Liveness.ALIVE, false, false, DiskState.FULL);
 
     /**
@@ -45,16 +45,16 @@ class QuarantineAdviceTest {
     @Test
     void newNodeMayReplaceAtMostWMinusOneOwners() {
         List<Row> rows = List.of(
-                new Row(2, List.of(), DOUBT, make(1)),
-                new Row(1, List.of(), DOUBT, await(1)),
-                new Row(2, List.of(2), DOUBT, await(2)),
+                new Row(2, List.of(), QUARANTINE, make(1)),
+                new Row(1, List.of(), QUARANTINE, await(1)),
+                new Row(2, List.of(2), QUARANTINE, await(2)),
                 new Row(2, List.of(4), DEAD, await(2)),
-                new Row(3, List.of(2), DOUBT, make(2)),
+                new Row(3, List.of(2), QUARANTINE, make(2)),
                 new Row(3, List.of(2, 4), DEAD, make(2)), // no partition has both
                 new Row(3, List.of(2, 3), DEAD, await(3)),
                 new Row(2, List.of(2, 3, 4, 5), SUSPECT, make(1)),
                 new Row(2, List.of(2, 3, 4, 5), CUT, make(1)),
-                new Row(2, List.of(2, 3, 4, 5), DOUBT, await(3)));
+                new Row(2, List.of(2, 3, 4, 5), QUARANTINE, await(3)));
 
         for (Row row : rows) {
             assertThat(QuarantineAdvice.of(view(row.in(), row.standing()), ALL, row.writeQuorum()))
@@ -71,23 +71,23 @@ class QuarantineAdviceTest {
     }
 
     @Test
-    void unheardOwnersMayBeInDoubtToo() {
-        ClusterView view = view(List.of(), DOUBT);
+    void unheardOwnersMayBeInQuarantineToo() {
+        ClusterView view = view(List.of(), QUARANTINE);
 
         assertThat(QuarantineAdvice.of(view, Set.of(), 2).then()).isEqualTo(QuarantineAdvice.Action.LOOK_AGAIN);
-        assertThat(QuarantineAdvice.of(view, Set.of(store(2), store(3), store(4)), 2)
+        assertThat(QuarantineAdvice.of(view, Set.of(diskId(2), diskId(3), diskId(4)), 2)
                         .then())
                 .isEqualTo(QuarantineAdvice.Action.LOOK_AGAIN);
-        assertThat(QuarantineAdvice.of(view, Set.of(store(2), store(3), store(4)), 3)
+        assertThat(QuarantineAdvice.of(view, Set.of(diskId(2), diskId(3), diskId(4)), 3)
                         .then())
                 .isEqualTo(QuarantineAdvice.Action.MAKE_NEW);
         assertThat(QuarantineAdvice.of(view, Set.of(), 1).then()).isEqualTo(QuarantineAdvice.Action.WAIT_FOR_HUMAN);
     }
 
-    private static ClusterView view(List<Integer> stores, Standing standing) {
+    private static ClusterView view(List<Integer> disks, Standing standing) {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= 5; i++) {
-            members.add(new Member(store(i), "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
+            members.add(new Member(diskId(i), "n" + i, "z", 100, Member.State.ACTIVE, new Endpoint("localhost", 1, 2)));
         }
         RingState ring = new RingState(
                 "test",
@@ -96,22 +96,22 @@ class QuarantineAdviceTest {
                 members,
                 List.of(owners(1, 2, 3), owners(1, 4, 5), owners(3, 4, 5), owners(2, 3, 4)),
                 Set.of());
-        ClusterView view = ClusterView.of(store(1), ring);
-        for (int store : stores) {
-            view = view.with(store(store), standing);
+        ClusterView view = ClusterView.of(diskId(1), ring);
+        for (int diskId : disks) {
+            view = view.with(diskId(diskId), standing);
         }
         return view;
     }
 
-    private static Placement owners(int... stores) {
+    private static Placement owners(int... disks) {
         List<DiskId> owners = new ArrayList<>();
-        for (int store : stores) {
-            owners.add(store(store));
+        for (int diskId : disks) {
+            owners.add(diskId(diskId));
         }
         return Placement.stable(1, owners);
     }
 
-    private static DiskId store(int number) {
+    private static DiskId diskId(int number) {
         return new DiskId(0, number);
     }
 }

@@ -10,9 +10,9 @@ public final class Remembered {
 
     private Remembered() {}
 
-    public static long most(byte[] note, DiskId store) {
+    public static long most(byte[] note, DiskId diskId) {
         Map<DiskId, SyncedGroups> heard = RollbackGuard.decoded(note);
-        SyncedGroups groups = heard.getOrDefault(store, SyncedGroups.NONE);
+        SyncedGroups groups = heard.getOrDefault(diskId, SyncedGroups.NONE);
         return Math.max(groups.synced(), groups.before());
     }
 }

@@ -43,7 +43,7 @@ class RingGapTest {
     }
 
     @Test
-    void storeIsInDoubtIfItHoldsPartitionsThatItNeverHad() {
+    void nodeIsQuarantinedIfItHoldsPartitionsThatItNeverHad() {
         assertThat(gap(OTHERS, OWN).orElseThrow())
                 .contains("1 partitions that its disk never had", "ring 20", "ring 40");
         assertThat(gap(OTHERS, FILLED)).isPresent();
@@ -56,7 +56,7 @@ class RingGapTest {
     }
 
     @Test
-    void storeIsInDoubtIfItHasLeftWithoutKnowing() {
+    void nodeIsQuarantinedIfItHasLeftWithoutKnowing() {
         RingState active = ring(20, OTHERS, Member.State.ACTIVE);
         RingState leaving = ring(30, OTHERS, Member.State.LEAVING);
         RingState left = ring(40, OTHERS, Member.State.LEFT);

@@ -30,15 +30,15 @@ class RollbackGuardTest {
     private final Story story = Story.of(1, 1, 1, "a", "b");
     private final List<String> calls = new ArrayList<>();
 
-    private RollbackGuard doubts(Optional<String> lost) {
+    private RollbackGuard quarantines(Optional<String> lost) {
         RollbackGuard.Events events = new RollbackGuard.Events() {
             @Override
-            public void inDoubt(String reason) {
+            public void quarantine(String reason) {
                 calls.add("in doubt");
             }
 
             @Override
-            public void mustBeginInDoubt(String reason) {
+            public void mustBeginQuarantined(String reason) {
                 calls.add("begins anew");
             }
         };
@@ -73,7 +73,7 @@ class RollbackGuardTest {
     }
 
     private RollbackGuard started(Optional<String> lost) {
-        RollbackGuard rollbackGuard = doubts(lost);
+        RollbackGuard rollbackGuard = quarantines(lost);
         rollbackGuard.start(gossip(), () -> calls.add("started"));
         story.run();
         return rollbackGuard;
@@ -88,11 +88,11 @@ class RollbackGuardTest {
 
         assertThat(calls).containsExactly("started", "cleared");
         assertThat(rollbackGuard.isCleared()).isTrue();
-        assertThat(rollbackGuard.isInDoubt()).isFalse();
+        assertThat(rollbackGuard.isQuarantined()).isFalse();
     }
 
     @Test
-    void doubtSurvivesARestart() {
+    void quarantineSurvivesARestart() {
         RollbackGuard first = started(Optional.empty());
         first.found(150, 100);
         story.run();
@@ -101,13 +101,13 @@ class RollbackGuardTest {
         RollbackGuard second = started(Optional.empty());
 
         assertThat(calls).containsExactly("in doubt", "started");
-        assertThat(second.isInDoubt()).isTrue();
+        assertThat(second.isQuarantined()).isTrue();
         assertThat(second.isCleared()).isFalse();
         assertThat(second.reason().orElseThrow()).contains("150").contains("100");
     }
 
     @Test
-    void knownLossMeansDoubtAtOnce() {
+    void knownLossMeansQuarantineAtOnce() {
         RollbackGuard rollbackGuard = started(Optional.of("a log was cut"));
 
         assertThat(calls).containsExactly("in doubt", "started");
@@ -115,7 +115,7 @@ class RollbackGuardTest {
     }
 
     @Test
-    void nodeThatHasServedRestartsOnceItsDoubtIsDurable() {
+    void nodeThatHasServedRestartsOnceItsQuarantineIsDurable() {
         RollbackGuard rollbackGuard = started(Optional.empty());
         rollbackGuard.clear();
         calls.clear();
@@ -124,7 +124,7 @@ class RollbackGuardTest {
         rollbackGuard.found(150, 100);
         story.run();
         assertThat(calls).containsExactly("in doubt");
-        assertThat(rollbackGuard.isInDoubt()).isTrue();
+        assertThat(rollbackGuard.isQuarantined()).isTrue();
         story.node("a").releaseDisk();
 
         assertThat(calls).containsExactly("in doubt", "begins anew");
@@ -145,7 +145,7 @@ class RollbackGuardTest {
         started(Optional.of("x".repeat(5_000)));
         story.run();
 
-        byte[] note = story.node("a").disk.note(RollbackGuard.DOUBT_NOTE).orElseThrow();
+        byte[] note = story.node("a").disk.note(RollbackGuard.QUARANTINE_NOTE).orElseThrow();
         assertThat(new String(note, StandardCharsets.UTF_8)).isEqualTo("x".repeat(1_000));
     }
 }

@@ -78,7 +78,7 @@ class AllDisksBackTest {
             Map<SimNode, Map<Key, StoredRecord>> before = disks();
             order.forEach(SimNode::start);
             cluster.run(60 * SECONDS);
-            inDoubt(order, newest, before);
+            quarantine(order, newest, before);
 
             for (SimNode node : order) {
                 node.acceptLoss();
@@ -90,9 +90,9 @@ class AllDisksBackTest {
             assertThat(cluster.history().violations()).as(name).isEmpty();
         }
 
-        private void inDoubt(List<SimNode> order, SimNode newest, Map<SimNode, Map<Key, StoredRecord>> before) {
+        private void quarantine(List<SimNode> order, SimNode newest, Map<SimNode, Map<Key, StoredRecord>> before) {
             for (SimNode node : order) {
-                assertThat(node.kernel().inDoubt().isPresent())
+                assertThat(node.kernel().quarantine().isPresent())
                         .as(node + " of " + name)
                         .isEqualTo(node != newest);
                 if (node != newest) {
@@ -133,7 +133,7 @@ class AllDisksBackTest {
 
         private void serveAgain(List<SimNode> order) {
             for (SimNode node : order) {
-                assertThat(node.kernel().inDoubt()).as(node + " of " + name).isEmpty();
+                assertThat(node.kernel().quarantine()).as(node + " of " + name).isEmpty();
                 for (int key = 0; key < KEYS; key++) { // all keys were written before the first snapshot
                     ReadOutcome read = get(key, node);
                     assertThat(read).as(name).isInstanceOf(ReadOutcome.Answer.class);

@@ -61,7 +61,7 @@ final class AppliedAnswers implements Checker {
                 if (made != null
                         && cluster.owners(write.key()).contains(from) // other nodes keep hints, and drop them
                         && made.maker() == from
-                        && made.life() == from.life()
+                        && made.generation() == from.generation()
                         && sent.add(version.dot()) // later its maker may drop the partition, and get the version back
                         && !mayFlipBits(from)
                         && !applied(from, write.key()).contains(version.dot())

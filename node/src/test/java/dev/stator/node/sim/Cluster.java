@@ -252,16 +252,16 @@ final class Cluster {
     }
 
     /** The node reports that its disk has gone back in time. */
-    void inDoubt(SimNode node, String reason) {
+    void quarantine(SimNode node, String reason) {
         history.count("in doubt");
-        trace.note("in-doubt", node.index(), node.life(), reason);
+        trace.note("in-doubt", node.index(), node.generation(), reason);
         if (!node.isLost()) {
             history.violated("only a store whose disk went back is in doubt", node + ": " + reason);
         }
     }
 
     /** The node noticed while it served that its disk had gone back, so its process exits and restarts. */
-    void restartInDoubt(SimNode node) {
+    void restartQuarantined(SimNode node) {
         history.count("in doubt while serving");
         node.after(1, () -> node.restart(false, chance.between(0, 2 * SECONDS)));
     }

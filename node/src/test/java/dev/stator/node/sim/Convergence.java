@@ -96,17 +96,17 @@ final class Convergence {
     private void compareMembers(SimNode node, List<String> differences) {
         ClusterView view = node.kernel().view().orElseThrow();
         for (MemberSeen seen : node.kernel().members()) {
-            DiskId store = seen.record().store();
-            if (cluster.node(store).isRestored() && view.disk(store) != DiskState.IN_DOUBT) {
-                differences.add(node + " does not know that " + cluster.node(store) + " is in doubt");
+            DiskId diskId = seen.record().diskId();
+            if (cluster.node(diskId).isRestored() && view.disk(diskId) != DiskState.IN_DOUBT) {
+                differences.add(node + " does not know that " + cluster.node(diskId) + " is in doubt");
             }
-            if (cluster.node(store).isLost()) {
+            if (cluster.node(diskId).isLost()) {
                 continue;
             }
-            Generation own = cluster.node(store).gossipLife();
-            if (!view.isReachable(store) || !seen.record().life().equals(own)) {
-                differences.add(node + " sees " + cluster.node(store) + " as " + view.standing(store) + " in life "
-                        + seen.record().life() + ", it lives in " + own);
+            Generation own = cluster.node(diskId).gossipGeneration();
+            if (!view.isReachable(diskId) || !seen.record().generation().equals(own)) {
+                differences.add(node + " sees " + cluster.node(diskId) + " as " + view.standing(diskId) + " in life "
+                        + seen.record().generation() + ", it lives in " + own);
             }
         }
     }

@@ -41,11 +41,11 @@ final class CopiedDisks implements Checker {
     private record Pair(SimNode first, SimNode second, long since) {}
 
     /** The time at which a serving life first heard from a peer. */
-    private record FirstContact(int life, long heardAt) {}
+    private record FirstContact(int generation, long heardAt) {}
 
     private record Route(SimNode from, DiskId to) {}
 
-    private record Connection(SimNode to, int fromLife, int toLife) {}
+    private record Connection(SimNode to, int fromGeneration, int toGeneration) {}
 
     private final Cluster cluster;
     private final Chance chance;
@@ -80,19 +80,19 @@ final class CopiedDisks implements Checker {
     }
 
     /** Returns the process that receives this node's messages to the store. */
-    SimNode at(SimNode from, DiskId store) {
-        SimNode first = cluster.node(store);
+    SimNode at(SimNode from, DiskId diskId) {
+        SimNode first = cluster.node(diskId);
         Pair pair = pairOf(first);
         if (pair == null || from == pair.first() || from == pair.second()) {
             return first;
         }
-        Route route = new Route(from, store);
+        Route route = new Route(from, diskId);
         Connection now = connections.get(route);
         if (now == null || !lasts(now, from)) {
             List<SimNode> up = new ArrayList<>(List.of(pair.first(), pair.second()));
             up.removeIf(one -> !one.isUp());
             SimNode to = up.isEmpty() ? first : chance.oneOf(up);
-            now = new Connection(to, from.life(), to.life());
+            now = new Connection(to, from.generation(), to.generation());
             connections.put(route, now);
         }
         return now.to();
@@ -101,8 +101,8 @@ final class CopiedDisks implements Checker {
     private boolean lasts(Connection connection, SimNode from) {
         SimNode to = connection.to();
         return to.isUp()
-                && to.life() == connection.toLife()
-                && from.life() == connection.fromLife()
+                && to.generation() == connection.toGeneration()
+                && from.generation() == connection.fromGeneration()
                 && cluster.network().isOpen(from, to);
     }
 
@@ -132,7 +132,7 @@ final class CopiedDisks implements Checker {
             return;
         }
         cluster.history().count("process ended for a later life");
-        cluster.trace().note("superseded", node.index(), node.life(), later);
+        cluster.trace().note("superseded", node.index(), node.generation(), later);
         node.after(1, () -> node.restart(false, chance.logarithmic(100 * MILLIS, 20 * SECONDS)));
     }
 
@@ -144,27 +144,27 @@ final class CopiedDisks implements Checker {
         }
         firstContact(to);
         for (MemberRecord record : gossip.news()) {
-            if (record.store().equals(to.id())) {
-                learnLife(to, record.life());
+            if (record.diskId().equals(to.id())) {
+                learnGeneration(to, record.generation());
             }
         }
     }
 
     /** The node hears of a life of its store, by gossip or in a handshake. */
-    void learnLife(SimNode node, Generation life) {
+    void learnGeneration(SimNode node, Generation generation) {
         if (pairOf(node) == null || !isServing(node)) {
             return;
         }
         boolean isStarting = cluster.now() - firstContact(node).heardAt() < STARTING_NANOS;
-        if (life.isAfter(node.gossipLife()) && !isStarting) {
-            expectEnd(node, life);
+        if (generation.isAfter(node.gossipGeneration()) && !isStarting) {
+            expectEnd(node, generation);
         }
     }
 
     private FirstContact firstContact(SimNode node) {
         FirstContact contact = firstContacts.get(node);
-        if (contact == null || contact.life() != node.life()) {
-            contact = new FirstContact(node.life(), cluster.now());
+        if (contact == null || contact.generation() != node.generation()) {
+            contact = new FirstContact(node.generation(), cluster.now());
             firstContacts.put(node, contact);
         }
         return contact;
@@ -183,7 +183,7 @@ final class CopiedDisks implements Checker {
     private static boolean isServing(SimNode node) {
         return node.isUp()
                 && !node.kernel().isAsking()
-                && node.kernel().inDoubt().isEmpty();
+                && node.kernel().quarantine().isEmpty();
     }
 
     /** Switches off one process of each copied store, some time after the faults have ended. */

@@ -29,10 +29,10 @@ final class DiskFaults {
         DiskTrouble trouble = node.disk().trouble();
         trouble.syncNanosMore = chance.logarithmic(4 * SECONDS, 25 * SECONDS);
         boolean losesPower = chance.happens(0.4);
-        int life = node.life();
+        int generation = node.generation();
         cluster.after(chance.logarithmic(SECONDS, 30 * SECONDS), () -> {
             trouble.syncNanosMore = 0;
-            if (losesPower && node.isUp() && node.life() == life && !cluster.isHealed()) {
+            if (losesPower && node.isUp() && node.generation() == generation && !cluster.isHealed()) {
                 node.restart(true, chance.between(0, SECONDS));
             }
         });

@@ -17,8 +17,7 @@ final class DiskSpace implements Checker {
 
     private static final long HINT_BYTES_TINY = 1_000;
 
-    private static final Set<Why> FOR_WANT_OF_STORES =
-            EnumSet.of(Why.DISK_FULL, Why.NO_COORDINATOR, Why.TOO_FEW_STORES);
+    private static final Set<Why> FOR_WANT_OF_NODES = EnumSet.of(Why.DISK_FULL, Why.NO_COORDINATOR, Why.TOO_FEW_STORES);
 
     private final History history;
     private final Cluster cluster;
@@ -51,7 +50,7 @@ final class DiskSpace implements Checker {
                 .count();
         if (withRoom >= cluster.swarm().settings.writeQuorum()) {
             history.count("checked a write while disks were full");
-            if (why != null && FOR_WANT_OF_STORES.contains(why)) {
+            if (why != null && FOR_WANT_OF_NODES.contains(why)) {
                 history.violated(
                         "no write is refused while W nodes have room",
                         operation + ", " + withRoom + " nodes have room");

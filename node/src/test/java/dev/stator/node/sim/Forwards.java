@@ -31,7 +31,7 @@ final class Forwards implements Checker {
 
     private record Answer(SimNode from, RequestId id) {}
 
-    private record Task(SimNode node, UserWrite write, int life) {}
+    private record Task(SimNode node, UserWrite write, int generation) {}
 
     private record Place(SimNode node, Key key) {}
 
@@ -76,7 +76,7 @@ final class Forwards implements Checker {
     }
 
     private Permission permission(SimNode node, UserWrite write) {
-        return permissions.computeIfAbsent(new Task(node, write, node.life()), any -> new Permission());
+        return permissions.computeIfAbsent(new Task(node, write, node.generation()), any -> new Permission());
     }
 
     @Override
@@ -121,7 +121,7 @@ final class Forwards implements Checker {
     }
 
     private void checkMade(SimNode node, Key key, UserWrite write) {
-        Task task = new Task(node, write, node.life());
+        Task task = new Task(node, write, node.generation());
         Permission permission = permissions.get(task);
         boolean isAgain = !done.add(task); // it began in time, and begins again with a newer ring
         if (permission == null || permission.isDirect || isAgain || permission.pausedNanos != node.pausedNanos()) {

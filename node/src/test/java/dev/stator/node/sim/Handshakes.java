@@ -17,7 +17,7 @@ final class Handshakes {
     private static final long PING_NANOS = SECONDS;
     private static final long BACK_NANOS = MILLIS;
 
-    private record Connection(SimNode from, int fromLife, SimNode to, int toLife) {}
+    private record Connection(SimNode from, int fromGeneration, SimNode to, int toGeneration) {}
 
     private final Cluster cluster;
     private final Map<Connection, Long> checkedAt = new HashMap<>();
@@ -29,17 +29,17 @@ final class Handshakes {
     /**
      * Returns whether the connection of an arriving message continues. Both ends learn of later lives of their stores.
      */
-    boolean continues(SimNode from, int fromLife, SimNode to) {
-        if (!isAwake(from, fromLife)) {
+    boolean continues(SimNode from, int fromGeneration, SimNode to) {
+        if (!isAwake(from, fromGeneration)) {
             return true; // the sender named its life while it ran
         }
         long now = cluster.now();
-        Connection connection = new Connection(from, fromLife, to, to.life());
+        Connection connection = new Connection(from, fromGeneration, to, to.generation());
         if (now - checkedAt.getOrDefault(connection, now - PING_NANOS) < PING_NANOS) {
             return true;
         }
-        SessionGenerations said = from.kernel().lives(to.id());
-        SessionGenerations own = to.kernel().lives(from.id());
+        SessionGenerations said = from.kernel().generations(to.id());
+        SessionGenerations own = to.kernel().generations(from.id());
         boolean isHeardBack = cluster.network().isOpen(to, from);
         own.news(said).ifPresent(later -> announce(to, later));
         Optional<Generation> refused = own.refusal(said);
@@ -47,7 +47,7 @@ final class Handshakes {
             cluster.history().count("connection refused for a later life");
             if (isHeardBack) {
                 cluster.after(BACK_NANOS, () -> {
-                    if (isAwake(from, fromLife)) {
+                    if (isAwake(from, fromGeneration)) {
                         announce(from, refused.get());
                     }
                 });
@@ -64,12 +64,12 @@ final class Handshakes {
     }
 
     private void announce(SimNode node, Generation later) {
-        cluster.trace().note("told-of-later-life", node.index(), node.life(), later);
-        cluster.copies().learnLife(node, later);
+        cluster.trace().note("told-of-later-life", node.index(), node.generation(), later);
+        cluster.copies().learnGeneration(node, later);
         node.kernel().heardOfOwn(later);
     }
 
-    private static boolean isAwake(SimNode node, int life) {
-        return node.isUp() && node.life() == life && !node.isPaused();
+    private static boolean isAwake(SimNode node, int generation) {
+        return node.isUp() && node.generation() == generation && !node.isPaused();
     }
 }

@@ -9,28 +9,28 @@ import org.junit.jupiter.api.Test;
 /** The lives that nodes name in handshakes (PROTOCOL §4), without faults. */
 class KernelGenerationsTest {
     @Test
-    void nodesNameTheirOwnLifeAndTheLatestLifeOfEachPeer() {
+    void nodesNameTheirOwnGenerationAndTheLatestGenerationOfEachPeer() {
         Chance chance = new Chance(3);
         Cluster cluster = Cluster.of(Swarm.drawn(chance.fork("swarm")), chance.fork("cluster"));
         cluster.start();
         cluster.run(30 * SECONDS);
         SimNode restarted = cluster.members().get(0);
-        Generation before = restarted.gossipLife();
+        Generation before = restarted.gossipGeneration();
 
         restarted.crash(false);
         restarted.start();
-        assertThat(restarted.kernel().lives(restarted.id()).own())
+        assertThat(restarted.kernel().generations(restarted.id()).own())
                 .as("life of a node that still asks its peers")
                 .isEqualTo(Generation.UNKNOWN);
         cluster.run(30 * SECONDS);
 
-        assertThat(restarted.gossipLife().isAfter(before)).isTrue();
+        assertThat(restarted.gossipGeneration().isAfter(before)).isTrue();
         for (SimNode node : cluster.members()) {
             for (SimNode other : cluster.members()) {
-                assertThat(node.kernel().lives(other.id()).own()).isEqualTo(node.gossipLife());
-                assertThat(node.kernel().lives(other.id()).others())
+                assertThat(node.kernel().generations(other.id()).own()).isEqualTo(node.gossipGeneration());
+                assertThat(node.kernel().generations(other.id()).others())
                         .as(node + " of " + other)
-                        .isEqualTo(other.gossipLife());
+                        .isEqualTo(other.gossipGeneration());
             }
         }
     }

@@ -99,8 +99,8 @@ final class LostDiskFaults {
         int damaged = swarm.has(Faults.BIT_FLIPS) ? 1 : 0;
         int sparedByReads = swarm.settings.factor() - swarm.settings.readQuorum();
         boolean canHint = swarm.isSloppy() && swarm.hasRoomForHints();
-        int stores = canHint ? swarm.nodes : swarm.settings.factor();
-        int sparedByWrites = stores - swarm.settings.writeQuorum();
+        int disks = canHint ? swarm.nodes : swarm.settings.factor();
+        int sparedByWrites = disks - swarm.settings.writeQuorum();
         return Math.min(copies - damaged, Math.min(sparedByReads, sparedByWrites));
     }
 }

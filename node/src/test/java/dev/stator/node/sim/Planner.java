@@ -71,20 +71,20 @@ final class Planner {
         List<Target.Node> nodes = new ArrayList<>();
         long now = cluster.now();
         for (SimNode node : cluster.members()) {
-            DiskId store = node.id();
+            DiskId diskId = node.id();
             if (node.isLost()) {
-                lost.add(store);
+                lost.add(diskId);
                 continue;
             }
             if (node.isUp() && !node.isPaused() && (isHealed || chance.happens(0.8))) {
-                reports.put(store, report(node.kernel()));
-                heard.put(store, now);
-            } else if (now - heard.getOrDefault(store, now) > SILENT_NANOS) {
-                silent.add(store);
+                reports.put(diskId, report(node.kernel()));
+                heard.put(diskId, now);
+            } else if (now - heard.getOrDefault(diskId, now) > SILENT_NANOS) {
+                silent.add(diskId);
             }
-            if (weights.containsKey(store)) {
-                Target.Disk disk = new Target.Disk(store, node.toString(), Cluster.ENDPOINT);
-                nodes.add(new Target.Node(node.toString(), weights.getOrDefault(store, 100), Optional.of(disk)));
+            if (weights.containsKey(diskId)) {
+                Target.Disk disk = new Target.Disk(diskId, node.toString(), Cluster.ENDPOINT);
+                nodes.add(new Target.Node(node.toString(), weights.getOrDefault(diskId, 100), Optional.of(disk)));
             }
         }
         var settings = cluster.swarm().settings;
@@ -110,7 +110,7 @@ final class Planner {
                 Set.copyOf(report.unfilled()),
                 report.isSealed(),
                 report.hintsTotal(),
-                kernel.inDoubt().isPresent(),
+                kernel.quarantine().isPresent(),
                 DiskReport.Disk.valueOf(disk.name()));
     }
 }

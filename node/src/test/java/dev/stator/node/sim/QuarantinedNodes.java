@@ -47,7 +47,8 @@ final class QuarantinedNodes implements Checker {
         if (!node.isRestored()) {
             return false;
         }
-        boolean isAlone = !node.kernel().isAsking() && node.kernel().inDoubt().isEmpty();
+        boolean isAlone =
+                !node.kernel().isAsking() && node.kernel().quarantine().isEmpty();
         if (isAlone) {
             history.count("write by a restored disk without peers");
         }
@@ -59,7 +60,7 @@ final class QuarantinedNodes implements Checker {
         for (SimNode node : cluster.members()) {
             if (node.isRestored()) {
                 history.count("checked a restored disk");
-                if (node.kernel().inDoubt().isEmpty()) {
+                if (node.kernel().quarantine().isEmpty()) {
                     history.violated("a store whose disk went back is in doubt", node + " is not");
                 }
             }

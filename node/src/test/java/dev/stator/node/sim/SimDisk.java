@@ -75,7 +75,7 @@ final class SimDisk {
     private final Deque<RingToSave> ringsToSave = new ArrayDeque<>();
     private boolean isSavingRing;
     private final Deque<DiskImage> snapshots = new ArrayDeque<>();
-    private int life;
+    private int generation;
     private Runnable onFatal = () -> {};
     private DiskTrouble trouble = new DiskTrouble();
     private double usedShare;
@@ -203,7 +203,7 @@ final class SimDisk {
     /** A person accepts the loss, so the store may continue. No process may use the disk. */
     void acceptLoss() {
         durable.groups += ACCEPTED_LEAP;
-        durable.tables.dropNote(RollbackGuard.DOUBT_NOTE);
+        durable.tables.dropNote(RollbackGuard.QUARANTINE_NOTE);
         applied = durable.copy();
     }
 
@@ -224,7 +224,7 @@ final class SimDisk {
 
     /** Raises the boot counter, and then runs {@code done}, unless the process crashes first. */
     void raiseBoots(long counter, Runnable done) {
-        afterInLife(syncNanos, () -> {
+        afterInGeneration(syncNanos, () -> {
             durable.boots = Math.max(durable.boots, counter);
             done.run();
         });
@@ -236,7 +236,7 @@ final class SimDisk {
      * @return the keys of lost records that had been reported as durable
      */
     Set<Key> crash(boolean isPowerLost) {
-        life++;
+        generation++;
         List<Batch> torn = applying;
         if (torn != null && chance.happens(0.5)) {
             write(torn);
@@ -343,7 +343,7 @@ final class SimDisk {
             return;
         }
         isSavingRing = true;
-        afterInLife(slowed(syncTime()), () -> {
+        afterInGeneration(slowed(syncTime()), () -> {
             isSavingRing = false;
             ringsToSave.remove();
             durable.ring = next.ring();
@@ -360,7 +360,7 @@ final class SimDisk {
         List<Batch> group = queued;
         applying = group;
         queued = new ArrayList<>();
-        afterInLife(slowed(chance.logarithmic(5 * MICROS, 2 * MILLIS)), () -> applied(group));
+        afterInGeneration(slowed(chance.logarithmic(5 * MICROS, 2 * MILLIS)), () -> applied(group));
     }
 
     private void applied(List<Batch> group) {
@@ -404,7 +404,7 @@ final class SimDisk {
         if (isUrgent) {
             sync();
         } else if (!unsynced.isEmpty()) {
-            afterInLife(chance.between(0, BUFFERED_NANOS), this::sync);
+            afterInGeneration(chance.between(0, BUFFERED_NANOS), this::sync);
         }
     }
 
@@ -414,7 +414,7 @@ final class SimDisk {
         }
         isSyncing = true;
         int count = unsynced.size();
-        afterInLife(slowed(syncTime()) + trouble.syncNanosMore, () -> synced(count));
+        afterInGeneration(slowed(syncTime()) + trouble.syncNanosMore, () -> synced(count));
     }
 
     private void synced(int count) {
@@ -480,10 +480,10 @@ final class SimDisk {
     }
 
     /** Runs the task after this many nanoseconds, unless the process crashes first. */
-    private void afterInLife(long nanos, Runnable task) {
-        int scheduled = life;
+    private void afterInGeneration(long nanos, Runnable task) {
+        int scheduled = generation;
         scheduler.after(nanos, () -> {
-            if (life == scheduled) {
+            if (generation == scheduled) {
                 task.run();
             }
         });

@@ -41,7 +41,7 @@ final class SimNetwork {
         /** The shortest time that a message takes. */
         long distanceNanos;
 
-        private int lifeHeard;
+        private int generationHeard;
         private int connection;
         private final List<Runnable> waiting = new ArrayList<>();
     }
@@ -50,9 +50,9 @@ final class SimNetwork {
     private record Trip(
             long number,
             SimNode from,
-            int fromLife,
+            int fromGeneration,
             SimNode to,
-            int toLife,
+            int toGeneration,
             long sentAt,
             int connection,
             Message message,
@@ -62,7 +62,7 @@ final class SimNetwork {
     private final Chance chance;
     private final Chance flips; // a stream of its own for flipped bits
     private final Link[][] links;
-    private final Handshakes lives;
+    private final Handshakes generations;
     private final Map<Long, Trip> trips = new LinkedHashMap<>();
     private final Map<Class<?>, String> sentEvents = new HashMap<>();
     private long tripsBegun;
@@ -72,7 +72,7 @@ final class SimNetwork {
         this.chance = chance;
         this.flips = chance.fork("flips");
         this.links = new Link[nodes][nodes];
-        this.lives = new Handshakes(cluster);
+        this.generations = new Handshakes(cluster);
         for (Link[] row : links) {
             for (int i = 0; i < nodes; i++) {
                 row[i] = new Link();
@@ -133,7 +133,7 @@ final class SimNetwork {
         byte[] bytes = WireTrip.packed(message);
         cluster.history().onSend(from, message);
         cluster.history().count(sentEvents.computeIfAbsent(message.getClass(), type -> "sent " + type.getSimpleName()));
-        link.lifeHeard = Math.max(link.lifeHeard, from.life());
+        link.generationHeard = Math.max(link.generationHeard, from.generation());
         if (link.isCut || chance.happens(link.loss)) {
             cluster.history().count("lost message");
             return;
@@ -157,7 +157,15 @@ final class SimNetwork {
             delay += chance.between(0, link.longNanos);
         }
         Trip trip = new Trip(
-                tripsBegun++, from, from.life(), to, to.life(), cluster.now(), link.connection, message, bytes);
+                tripsBegun++,
+                from,
+                from.generation(),
+                to,
+                to.generation(),
+                cluster.now(),
+                link.connection,
+                message,
+                bytes);
         trips.put(trip.number(), trip);
         cluster.after(delay, () -> arrive(trip));
     }
@@ -186,8 +194,8 @@ final class SimNetwork {
 
     private boolean isTakenNow(Trip trip) {
         return trip.to().isUp()
-                && trip.to().life() == trip.toLife()
-                && link(trip.from(), trip.to()).lifeHeard <= trip.fromLife()
+                && trip.to().generation() == trip.toGeneration()
+                && link(trip.from(), trip.to()).generationHeard <= trip.fromGeneration()
                 && WireTrip.unpacked(trip.frame(), ageMillis(trip)) instanceof WireTrip.Arrived;
     }
 
@@ -202,7 +210,7 @@ final class SimNetwork {
             link.waiting.add(() -> arrive(trip));
             return;
         }
-        if (to.isPaused() && to.life() == trip.toLife()) {
+        if (to.isPaused() && to.generation() == trip.toGeneration()) {
             to.onResume(() -> arrive(trip));
             return;
         }
@@ -210,11 +218,11 @@ final class SimNetwork {
         boolean isAfterItsConnection =
                 trip.connection() != link.connection && flips.happens(0.5); // each shard has a connection
         if (!to.isUp()
-                || to.life() != trip.toLife()
-                || link.lifeHeard > trip.fromLife()
+                || to.generation() != trip.toGeneration()
+                || link.generationHeard > trip.fromGeneration()
                 || link.isCut
                 || isAfterItsConnection
-                || !lives.continues(trip.from(), trip.fromLife(), to)) {
+                || !generations.continues(trip.from(), trip.fromGeneration(), to)) {
             cluster.history().count("lost message");
             return;
         }
@@ -254,9 +262,9 @@ final class SimNetwork {
     private void disconnect(SimNode from, SimNode to) {
         cluster.history().count("connection ended for flipped bits");
         link(from, to).connection++;
-        int life = from.life();
+        int generation = from.generation();
         cluster.after(flips.between(MILLIS, 20 * MILLIS), () -> {
-            if (from.isUp() && from.life() == life && !from.isPaused()) {
+            if (from.isUp() && from.generation() == generation && !from.isPaused()) {
                 cluster.trace().note("cannot-reach", from.index(), to.index(), "");
                 from.kernel().reachable(to.id(), false);
             }

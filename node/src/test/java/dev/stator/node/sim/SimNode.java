@@ -47,7 +47,7 @@ final class SimNode {
     private final List<SimLoop> loops = new ArrayList<>();
     private final List<Runnable> onDeath = new ArrayList<>();
     private @Nullable Kernel kernel;
-    private int life;
+    private int generation;
     private long startedAt;
     private boolean isLost;
     private long lostAt = Long.MIN_VALUE;
@@ -99,18 +99,18 @@ final class SimNode {
     }
 
     /** Returns the number of starts. */
-    int life() {
-        return life;
+    int generation() {
+        return generation;
     }
 
     /** Returns the life that the node names to its peers. */
-    Generation gossipLife() {
+    Generation gossipGeneration() {
         return kernel().members().stream()
                 .map(MemberSeen::record)
-                .filter(record -> record.store().equals(id))
+                .filter(record -> record.diskId().equals(id))
                 .findFirst()
                 .orElseThrow()
-                .life();
+                .generation();
     }
 
     boolean isUp() {
@@ -161,9 +161,9 @@ final class SimNode {
         if (kernel != null || isLost || isSwitchedOff) {
             return;
         }
-        life++;
+        generation++;
         startedAt = cluster.now();
-        Chance born = chance.fork("life" + life);
+        Chance born = chance.fork("life" + generation);
         Optional<RingState> ring = disk.open(() -> cluster.diskFailed(this));
         Swarm swarm = cluster.swarm();
         List<Kernel.ShardOnLoop> seats = new ArrayList<>();
@@ -210,7 +210,7 @@ final class SimNode {
                 seats, first, gatedNetwork, MembershipStart.of(begun, Cluster.ENDPOINT, counter, past), new Events());
         kernel = process;
         cluster.history().started(this);
-        cluster.trace().note("start", index, life, "");
+        cluster.trace().note("start", index, generation, "");
         process.start(ring);
         if (disk.use().share() > 0) {
             process.disk(disk.use());
@@ -253,7 +253,7 @@ final class SimNode {
         if (kernel == null) {
             return;
         }
-        cluster.trace().note(isPowerLost ? "power-loss" : "kill", index, life, "");
+        cluster.trace().note(isPowerLost ? "power-loss" : "kill", index, generation, "");
         resume();
         kernel = null;
         loops.forEach(SimLoop::end);
@@ -272,9 +272,9 @@ final class SimNode {
 
     /** Runs the task after this many nanoseconds, if the same process still runs then. */
     void after(long nanos, Runnable task) {
-        int scheduled = life;
+        int scheduled = generation;
         cluster.after(nanos, () -> {
-            if (life == scheduled && kernel != null) {
+            if (generation == scheduled && kernel != null) {
                 task.run();
             }
         });
@@ -283,7 +283,7 @@ final class SimNode {
     /** The node crashes, and its disk is wiped. */
     void lose() {
         crash(true);
-        cluster.trace().note("lost", index, life, "");
+        cluster.trace().note("lost", index, generation, "");
         cluster.history().count("store lost");
         isLost = true;
         lostAt = cluster.now();
@@ -293,7 +293,7 @@ final class SimNode {
     /** The node crashes, and its disk is restored from a snapshot. */
     void restoreSnapshot() {
         crash(true);
-        cluster.trace().note("put-back", index, life, "");
+        cluster.trace().note("put-back", index, generation, "");
         cluster.history().count("disk restored");
         isRestored = true;
         lostAt = cluster.now();
@@ -303,7 +303,7 @@ final class SimNode {
     /** The process ends, and a person accepts the loss of its disk. */
     void acceptLoss() {
         crash(false);
-        cluster.trace().note("accepts-loss", index, life, "");
+        cluster.trace().note("accepts-loss", index, generation, "");
         isRestored = false;
         disk.acceptLoss();
     }
@@ -323,7 +323,7 @@ final class SimNode {
     /** The process ends, and never starts again. */
     void switchOff() {
         crash(false);
-        cluster.trace().note("switched-off", index, life, "");
+        cluster.trace().note("switched-off", index, generation, "");
         isSwitchedOff = true;
     }
 
@@ -358,7 +358,7 @@ final class SimNode {
         if (kernel != null && !isPaused) {
             isPaused = true;
             pausedSince = cluster.now();
-            cluster.trace().note("pause", index, life, "");
+            cluster.trace().note("pause", index, generation, "");
             cluster.network().changed(this);
         }
     }
@@ -367,7 +367,7 @@ final class SimNode {
         if (isPaused) {
             pausedNanos += cluster.now() - pausedSince;
             isPaused = false;
-            cluster.trace().note("resume", index, life, "");
+            cluster.trace().note("resume", index, generation, "");
             loops.forEach(SimLoop::wake);
             List<Runnable> waiting = List.copyOf(onResume);
             onResume.clear();
@@ -401,17 +401,17 @@ final class SimNode {
         @Override
         public void memberChanged(MemberRecord before, MemberRecord now) {
             cluster.history().count("seen " + now.state());
-            cluster.trace().note("member", index, cluster.node(now.store()).index(), now.state());
+            cluster.trace().note("member", index, cluster.node(now.diskId()).index(), now.state());
         }
 
         @Override
-        public void inDoubt(String reason) {
-            cluster.inDoubt(SimNode.this, reason);
+        public void quarantine(String reason) {
+            cluster.quarantine(SimNode.this, reason);
         }
 
         @Override
-        public void mustBeginInDoubt(String reason) {
-            cluster.restartInDoubt(SimNode.this);
+        public void mustBeginQuarantined(String reason) {
+            cluster.restartQuarantined(SimNode.this);
         }
 
         @Override
@@ -440,7 +440,7 @@ final class SimNode {
 
         @Override
         public void warn(String message) {
-            cluster.trace().note("warn", index, life, message);
+            cluster.trace().note("warn", index, generation, message);
         }
     }
 }

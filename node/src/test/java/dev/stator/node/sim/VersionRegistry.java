@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class VersionRegistry implements Checker {
     /** A version, and the node and life that made it. */
-    record Made(Dot dot, UserWrite write, int order, SimNode maker, int life) {}
+    record Made(Dot dot, UserWrite write, int order, SimNode maker, int generation) {}
 
     private final History history;
     private final Map<Key, Map<Dot, Made>> made = new HashMap<>();
@@ -60,7 +60,7 @@ final class VersionRegistry implements Checker {
                 history.violated(
                         "each version has a write", node + " has " + version + ", which no user wrote; key=" + key);
             } else if (known == null) {
-                of(key).put(version.dot(), new Made(version.dot(), author.get(), order++, node, node.life()));
+                of(key).put(version.dot(), new Made(version.dot(), author.get(), order++, node, node.generation()));
                 coversAllDots(version, author.get(), after, node);
                 author.get().dots().add(version.dot());
                 if (!author.get().request().key().equals(key)) {

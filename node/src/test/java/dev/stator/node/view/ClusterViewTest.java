@@ -52,7 +52,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void storesWithoutConnectionAreUsableUntilTheyAreDead() {
+    void nodesWithoutConnectionAreUsableUntilTheyAreDead() {
         ClusterView cut = view.with(PEER, standing(Liveness.ALIVE, false, DiskState.OK));
         ClusterView dead = view.with(PEER, standing(Liveness.DEAD, false, DiskState.OK));
 
@@ -62,7 +62,7 @@ class ClusterViewTest {
     }
 
     @Test
-    void fullAndDoubtfulDisksAreNotUsable() {
+    void fullAndQuarantinedDisksAreNotUsable() {
         for (DiskState disk : DiskState.values()) {
             ClusterView seen = view.with(PEER, standing(Liveness.ALIVE, true, disk));
 

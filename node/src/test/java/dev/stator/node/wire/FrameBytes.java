@@ -9,7 +9,7 @@ public final class FrameBytes {
 
     /** A ping of a connection; a pong is as long. */
     public int ofPing() {
-        Hello.writeLives(SessionGenerations.NONE, writer.begin(Frames.PING, 1L << 40));
+        Hello.writeGenerations(SessionGenerations.NONE, writer.begin(Frames.PING, 1L << 40));
         return writer.length();
     }
 

@@ -65,15 +65,15 @@ final class FrameSamples {
     private static final LeafSum SUM = new LeafSum(-304, 305);
     private static final List<MerkleRequest.KeySum> SUMS = List.of(new MerkleRequest.KeySum(KEY, SUM));
     private static final Endpoint ENDPOINT = new Endpoint("localhost", 8443, 7000);
-    private static final Generation LIFE = new Generation(306, -307);
-    private static final SessionGenerations LIVES = new SessionGenerations(LIFE, new Generation(308, 309));
+    private static final Generation GENERATION = new Generation(306, -307);
+    private static final SessionGenerations GENERATIONS = new SessionGenerations(GENERATION, new Generation(308, 309));
     private static final byte[] BYTES = {0, -1, 'v'};
     private static final KeyState STATE = state();
     private static final List<Reply.KeyRecord> RECORDS = List.of(new Reply.KeyRecord(KEY, STATE));
 
-    record Ping(SessionGenerations lives) {}
+    record Ping(SessionGenerations generations) {}
 
-    record Pong(SessionGenerations lives) {}
+    record Pong(SessionGenerations generations) {}
 
     private final Map<String, Object> samples = new TreeMap<>();
 
@@ -92,13 +92,13 @@ final class FrameSamples {
     }
 
     private void handshake() {
-        add(new Hello(Hello.PROTOCOL, "cluster", store(1), store(2), -400, 401, ENDPOINT, LIVES));
-        add(new Welcome(store(2), -400, LIVES, 1, 60_000));
+        add(new Hello(Hello.PROTOCOL, "cluster", diskId(1), diskId(2), -400, 401, ENDPOINT, GENERATIONS));
+        add(new Welcome(diskId(2), -400, GENERATIONS, 1, 60_000));
         addEach(
                 Refusal.Reason.values(),
-                reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? LIFE : Generation.UNKNOWN));
-        add(new Ping(LIVES));
-        add(new Pong(LIVES));
+                reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? GENERATION : Generation.UNKNOWN));
+        add(new Ping(GENERATIONS));
+        add(new Pong(GENERATIONS));
     }
 
     private void replicas() {
@@ -161,19 +161,19 @@ final class FrameSamples {
 
     private void rings() {
         List<Member> members = List.of(
-                new Member(store(1), "n1", "a", 200, Member.State.ACTIVE, ENDPOINT),
-                new Member(store(2), "n2", "b", 201, Member.State.ACTIVE, new Endpoint("localhost", 8444, 7001)));
-        List<Placement> placements = Collections.nCopies(16, Placement.stable(7, List.of(store(2), store(1))));
+                new Member(diskId(1), "n1", "a", 200, Member.State.ACTIVE, ENDPOINT),
+                new Member(diskId(2), "n2", "b", 201, Member.State.ACTIVE, new Endpoint("localhost", 8444, 7001)));
+        List<Placement> placements = Collections.nCopies(16, Placement.stable(7, List.of(diskId(2), diskId(1))));
         add(new RingMessage.Announce(400, -401));
         add(new RingMessage.Pull(400));
         add(new RingMessage.Push(
-                new RingState("cluster", new RingEpoch(400), 2, members, placements, Set.of(store(3)))));
+                new RingState("cluster", new RingEpoch(400), 2, members, placements, Set.of(diskId(3)))));
     }
 
     private void gossip() {
         MemberRecord sender = member(1, MemberRecord.State.ALIVE, DiskState.OK);
         List<MemberRecord> news = List.of(member(2, MemberRecord.State.SUSPECT, DiskState.OK));
-        add(new Gossip.PingRequest(400, store(4), sender, news));
+        add(new Gossip.PingRequest(400, diskId(4), sender, news));
         add(new Gossip.Ack(400, sender, news, -401));
         add(new Gossip.Nack(400, sender, news));
         add(new Gossip.Digest(400, sender, TableDigest.of(news)));
@@ -244,18 +244,18 @@ final class FrameSamples {
 
     private static MemberRecord member(int number, MemberRecord.State state, DiskState disk) {
         return new MemberRecord(
-                store(number),
-                LIFE,
+                diskId(number),
+                GENERATION,
                 320,
                 state,
-                state == MemberRecord.State.SUSPECT ? List.of(store(3)) : List.of(),
+                state == MemberRecord.State.SUSPECT ? List.of(diskId(3)) : List.of(),
                 new Profile(ENDPOINT, disk),
                 new RingVersion(321, -322),
                 new Sweep(324, 323),
                 new SyncedGroups(new Generation(325, 326), 327, 328, 329));
     }
 
-    private static DiskId store(int number) {
+    private static DiskId diskId(int number) {
         return new DiskId(330, number);
     }
 }

@@ -54,7 +54,7 @@ final class InboundSessionTest {
     }
 
     @Test
-    void callerThatNamesItselfAndThisStoreIsWelcome() {
+    void callerThatNamesItselfAndThisNodeIsWelcome() {
         open();
 
         channel.writeInbound(hello(CALLER));
@@ -253,17 +253,17 @@ final class InboundSessionTest {
     }
 
     @Test
-    void helloForAnotherStoreIsRefused() {
+    void helloForAnotherNodeIsRefused() {
         refused(hello("c", CALLER, OUTCAST), WireEvent.REFUSED_STORE);
     }
 
     @Test
-    void helloUnderThisStoresOwnNameIsRefused() {
+    void helloUnderThisNodesOwnNameIsRefused() {
         refused(hello("c", SELF, SELF), WireEvent.REFUSED_STORE);
     }
 
     @Test
-    void removedStoreIsRefused() {
+    void removedNodeIsRefused() {
         refused(hello("c", OUTCAST, SELF), WireEvent.REFUSED_REMOVED);
     }
 
@@ -300,7 +300,7 @@ final class InboundSessionTest {
     }
 
     @Test
-    void storeThatIsRemovedWhileConnectedLosesItsConnection() {
+    void nodeThatIsRemovedWhileConnectedLosesItsConnection() {
         welcome();
         removed = Set.of(OUTCAST, CALLER);
 
@@ -400,7 +400,7 @@ final class InboundSessionTest {
 
     private ByteBuf ping() {
         FrameWriter frame = new FrameWriter();
-        Hello.writeLives(SessionGenerations.NONE, frame.begin(Frames.PING, callersMillis));
+        Hello.writeGenerations(SessionGenerations.NONE, frame.begin(Frames.PING, callersMillis));
         return bytes(frame);
     }
 
@@ -426,11 +426,11 @@ final class InboundSessionTest {
             }
 
             @Override
-            public void reachable(DiskId store, boolean reachable) {}
+            public void reachable(DiskId diskId, boolean reachable) {}
         };
-        GenerationControl lives = new GenerationControl() {
+        GenerationControl generations = new GenerationControl() {
             @Override
-            public SessionGenerations lives(DiskId other) {
+            public SessionGenerations generations(DiskId other) {
                 return SessionGenerations.NONE;
             }
 
@@ -445,7 +445,7 @@ final class InboundSessionTest {
             }
 
             @Override
-            public Optional<Endpoint> endpointOf(DiskId store) {
+            public Optional<Endpoint> endpointOf(DiskId diskId) {
                 return Optional.empty();
             }
 
@@ -474,8 +474,8 @@ final class InboundSessionTest {
                 List.of(channel.eventLoop()),
                 inbox,
                 ring,
-                (store, then) -> {},
-                lives,
+                (diskId, then) -> {},
+                generations,
                 (hello, from) -> {},
                 new Sessions(),
                 (thread, bug) -> bugs.add(bug));

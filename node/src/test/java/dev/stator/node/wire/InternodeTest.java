@@ -51,7 +51,7 @@ final class InternodeTest {
 
     private final Path directory;
     private final TestAuthority authority = new TestAuthority("internode");
-    private final List<TestNode> stores = new ArrayList<>();
+    private final List<TestNode> nodes = new ArrayList<>();
 
     InternodeTest(@TempDir Path directory) {
         this.directory = directory;
@@ -59,14 +59,14 @@ final class InternodeTest {
 
     @AfterEach
     void stop() {
-        for (TestNode store : stores) {
-            store.close();
-            assertThat(store.bugs).isEmpty();
+        for (TestNode local : nodes) {
+            local.close();
+            assertThat(local.bugs).isEmpty();
         }
     }
 
     @Test
-    void twoStoresExchangeMessagesInOrder() throws Exception {
+    void twoNodesExchangeMessagesInOrder() throws Exception {
         TestNode one = start(1);
         TestNode two = start(2);
         introduce(one, two);
@@ -112,7 +112,7 @@ final class InternodeTest {
                 D,
                 0,
                 Transport.NIO);
-        stores.add(two);
+        nodes.add(two);
         introduce(one, two);
 
         one.send(0, two.id, read(1));
@@ -123,7 +123,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storesWithDifferentNumbersOfShardsExchangeMessages() throws Exception {
+    void nodesWithDifferentNumbersOfShardsExchangeMessages() throws Exception {
         TestNode one = start(1, 3, D, CLUSTER, authority);
         TestNode two = start(2, 2, D, CLUSTER, authority);
         introduce(one, two);
@@ -151,7 +151,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeOfAnotherClusterIsRefusedAtBothEnds() throws Exception {
+    void nodeOfAnotherClusterIsRefusedAtBothEnds() throws Exception {
         TestNode one = start(1);
         TestNode stranger = start(2, 1, D, "c2", authority);
 
@@ -168,7 +168,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeWithACertificateOfAnotherAuthorityIsRefused() throws Exception {
+    void nodeWithACertificateOfAnotherAuthorityIsRefused() throws Exception {
         TestNode one = start(1);
         TestNode forger = start(2, 1, D, CLUSTER, new TestAuthority("internode"));
         RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), forger.member()), Set.of());
@@ -183,7 +183,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeAtAReusedAddressRefusesMessagesForTheFormerOne() throws Exception {
+    void nodeAtAReusedAddressRefusesMessagesForTheFormerOne() throws Exception {
         TestNode one = start(1);
         TestNode tenant = start(2);
         TestNode former = start(3);
@@ -199,7 +199,7 @@ final class InternodeTest {
     }
 
     @Test
-    void removedStoreIsRefused() throws Exception {
+    void removedNodeIsRefused() throws Exception {
         TestNode one = start(1);
         TestNode removed = start(2);
         one.knows(TestNode.ring(CLUSTER, 2, List.of(one.member()), Set.of(removed.id)));
@@ -211,7 +211,7 @@ final class InternodeTest {
     }
 
     @Test
-    void nodeReconnectsToAStoreThatReturns() throws Exception {
+    void nodeReconnectsToANodeThatReturns() throws Exception {
         TestNode one = start(1);
         TestNode two = start(2);
         introduce(one, two);
@@ -232,7 +232,7 @@ final class InternodeTest {
     }
 
     @Test
-    void callOfAReturningStoreEndsTheWaitBeforeTheNextDial() throws Exception {
+    void callOfAReturningNodeEndsTheWaitBeforeTheNextDial() throws Exception {
         WireSettings slow = new WireSettings(
                 D.frameBytesMax(),
                 D.queueBytesMax(),
@@ -272,7 +272,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeThatAcceptsAndNeverAnswersIsOutOfReach() throws Exception {
+    void nodeThatAcceptsAndNeverAnswersIsOutOfReach() throws Exception {
         TestNode one = start(1);
         TestNode two = start(2);
         try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -356,7 +356,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeIsDialledAtTheAddressThatItCalledFrom() throws Exception {
+    void nodeIsDialledAtTheAddressThatItCalledFrom() throws Exception {
         TestNode one = start(1);
         TestNode moved = start(2);
         Member stale =
@@ -370,7 +370,7 @@ final class InternodeTest {
     }
 
     @Test
-    void idleConnectionToAStoreOutsideTheRingEnds() throws Exception {
+    void idleConnectionToANodeOutsideTheRingEnds() throws Exception {
         WireSettings brief = new WireSettings(
                 D.frameBytesMax(),
                 D.queueBytesMax(),
@@ -393,7 +393,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeThatSharesNoPartitionIsDialledForMessages() throws Exception {
+    void nodeThatSharesNoPartitionIsDialledForMessages() throws Exception {
         TestNode one = start(1, 2, D, CLUSTER, authority);
         TestNode two = start(2);
         RingState ring = TestNode.ring(CLUSTER, 1, List.of(one.member(), two.member()), Set.of(), 1);
@@ -408,7 +408,7 @@ final class InternodeTest {
 
         int port = two.port();
         two.close();
-        stores.remove(two);
+        nodes.remove(two);
         one.awaitReach(two.id, false); // before a message is lost
 
         TestNode again = start(2, 1, D, CLUSTER, authority, port);
@@ -417,7 +417,7 @@ final class InternodeTest {
     }
 
     @Test
-    void storeWithoutARingAnswersItsCaller() throws Exception {
+    void nodeWithoutARingAnswersItsCaller() throws Exception {
         TestNode one = start(1);
         TestNode blank = start(2);
         one.knows(TestNode.ring(CLUSTER, 4, List.of(one.member(), blank.member()), Set.of()));
@@ -431,7 +431,7 @@ final class InternodeTest {
     }
 
     @Test
-    void messageToAStoreWithoutAKnownAddressIsDropped() throws Exception {
+    void messageToANodeWithoutAKnownAddressIsDropped() throws Exception {
         TestNode one = start(1);
 
         one.send(0, new DiskId(5, 5), read(1));
@@ -450,15 +450,15 @@ final class InternodeTest {
 
     private TestNode start(
             int number, int shards, WireSettings settings, String cluster, TestAuthority signer, int port) {
-        TestNode store = new TestNode(
+        TestNode local = new TestNode(
                 cluster,
                 new DiskId(9, number),
                 signer.issue(directory.resolve("n" + number), "stator://" + cluster + "/node"),
                 shards,
                 settings,
                 port);
-        stores.add(store);
-        return store;
+        nodes.add(local);
+        return local;
     }
 
     private static void introduce(TestNode one, TestNode two) throws InterruptedException {
@@ -486,9 +486,9 @@ final class InternodeTest {
         return new Request.Read(new RequestId(number), new Fence(1, 1), Key.of("k" + number), 60_000, 0);
     }
 
-    private static MemberRecord born(DiskId store) {
+    private static MemberRecord born(DiskId local) {
         Profile profile = new Profile(new Endpoint("127.0.0.1", 1, 2), DiskState.OK);
-        return MemberRecord.born(store, new Generation(1, 1), profile, RingVersion.NONE);
+        return MemberRecord.born(local, new Generation(1, 1), profile, RingVersion.NONE);
     }
 
     private static Request.Write write(int bytes) {

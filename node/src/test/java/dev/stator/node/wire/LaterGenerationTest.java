@@ -43,7 +43,7 @@ final class LaterGenerationTest {
 
     private final Path directory;
     private final TestAuthority authority = new TestAuthority("internode");
-    private final List<TestNode> stores = new ArrayList<>();
+    private final List<TestNode> nodes = new ArrayList<>();
     private TestNode process; // one of several processes that ran, or run, on copies of one store
     private TestNode peer;
 
@@ -59,16 +59,16 @@ final class LaterGenerationTest {
 
     @AfterEach
     void stop() {
-        for (TestNode store : stores) {
-            store.close();
-            assertThat(store.bugs).isEmpty();
+        for (TestNode local : nodes) {
+            local.close();
+            assertThat(local.bugs).isEmpty();
         }
     }
 
     @Test
-    void callerWithAnEarlierLifeIsRefusedAndLearnsTheLaterOne() throws Exception {
-        process.life = EARLIER;
-        peer.lives.put(process.id, LATER);
+    void callerWithAnEarlierGenerationIsRefusedAndLearnsTheLaterOne() throws Exception {
+        process.generation = EARLIER;
+        peer.generations.put(process.id, LATER);
 
         process.knows(ring());
         process.send(0, peer.id, read(1));
@@ -80,9 +80,9 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void calledProcessWithAnEarlierLifeLearnsTheLaterOne() throws Exception {
-        process.life = EARLIER;
-        peer.lives.put(process.id, LATER);
+    void calledProcessWithAnEarlierGenerationLearnsTheLaterOne() throws Exception {
+        process.generation = EARLIER;
+        peer.generations.put(process.id, LATER);
 
         peer.knows(ring());
 
@@ -92,13 +92,13 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void inboundSessionEndsOnceALaterLifeIsKnown() throws Exception {
-        process.life = EARLIER;
-        peer.lives.put(process.id, EARLIER);
+    void inboundSessionEndsOnceALaterGenerationIsKnown() throws Exception {
+        process.generation = EARLIER;
+        peer.generations.put(process.id, EARLIER);
         process.knows(ring());
         process.awaitReach(peer.id, true);
 
-        peer.lives.put(process.id, LATER);
+        peer.generations.put(process.id, LATER);
 
         process.send(0, peer.id, read(1));
         process.awaitReach(peer.id, false);
@@ -106,13 +106,13 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void outboundSessionEndsOnceALaterLifeIsKnown() throws Exception {
-        process.life = EARLIER;
+    void outboundSessionEndsOnceALaterGenerationIsKnown() throws Exception {
+        process.generation = EARLIER;
         peer.knows(ring());
         peer.awaitReach(process.id, true);
         assertThat(process.heardOfOwn).isEmpty();
 
-        peer.lives.put(process.id, LATER);
+        peer.generations.put(process.id, LATER);
 
         peer.send(0, process.id, read(1));
         peer.awaitReach(process.id, false);
@@ -120,16 +120,16 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void restartedProcessKeepsItsSessionsWhenItClaimsALife() throws Exception { // a restart
-        peer.lives.put(process.id, EARLIER);
+    void restartedProcessKeepsItsSessionsWhenItClaimsAGeneration() throws Exception { // a restart
+        peer.generations.put(process.id, EARLIER);
         process.knows(ring());
         peer.knows(ring());
         process.awaitReach(peer.id, true);
         peer.awaitReach(process.id, true);
 
-        process.life = LATER; // the peer has not yet learned it by gossip
+        process.generation = LATER; // the peer has not yet learned it by gossip
         awaitPings();
-        peer.lives.put(process.id, LATER);
+        peer.generations.put(process.id, LATER);
         awaitPings();
 
         assertThat(process.internode.counts().of(WireEvent.REFUSED_LIFE)).isZero();
@@ -138,12 +138,12 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void sessionEndsWhenItsProcessClaimsAnEarlierLife() throws Exception { // a copy that started a little earlier
-        peer.lives.put(process.id, LATER);
+    void sessionEndsWhenItsProcessClaimsAnEarlierGeneration() throws Exception { // a copy that started a little earlier
+        peer.generations.put(process.id, LATER);
         process.knows(ring());
         process.awaitReach(peer.id, true);
 
-        process.life = EARLIER;
+        process.generation = EARLIER;
 
         process.send(0, peer.id, read(1));
         process.awaitReach(peer.id, false);
@@ -151,13 +151,13 @@ final class LaterGenerationTest {
     }
 
     @Test
-    void processWithANewLifeIsAcceptedAgain() throws Exception { // a disk that went back, PROTOCOL rule 20
-        process.life = EARLIER;
-        peer.lives.put(process.id, LATER);
+    void processWithANewGenerationIsAcceptedAgain() throws Exception { // a disk that went back, PROTOCOL rule 20
+        process.generation = EARLIER;
+        peer.generations.put(process.id, LATER);
         process.knows(ring());
         assertThat(heardOfOwn(process)).isEqualTo(LATER);
 
-        process.life = new Generation(LATER.counter() + 1, 0);
+        process.generation = new Generation(LATER.counter() + 1, 0);
 
         process.awaitReach(peer.id, true);
     }
@@ -174,8 +174,8 @@ final class LaterGenerationTest {
         }
     }
 
-    private static Generation heardOfOwn(TestNode store) throws InterruptedException {
-        Generation heard = store.heardOfOwn.poll(20, TimeUnit.SECONDS);
+    private static Generation heardOfOwn(TestNode local) throws InterruptedException {
+        Generation heard = local.heardOfOwn.poll(20, TimeUnit.SECONDS);
         assertThat(heard).as("a later life that a peer reported").isNotNull();
         return heard;
     }
@@ -185,15 +185,15 @@ final class LaterGenerationTest {
     }
 
     private TestNode start(int number) {
-        TestNode store = new TestNode(
+        TestNode local = new TestNode(
                 CLUSTER,
                 new DiskId(9, number),
                 authority.issue(directory.resolve("n" + number), "stator://" + CLUSTER + "/node"),
                 1,
                 FREQUENT_PINGS,
                 0);
-        stores.add(store);
-        return store;
+        nodes.add(local);
+        return local;
     }
 
     private static Request.Read read(int number) {

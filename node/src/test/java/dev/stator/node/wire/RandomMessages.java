@@ -130,7 +130,7 @@ public final class RandomMessages {
                 () -> new RingMessage.Pull(epoch()),
                 () -> new RingMessage.Push(ring()),
                 () -> new Gossip.Ping(random.nextLong(), member(), members()),
-                () -> new Gossip.PingRequest(random.nextLong(), store(), member(), members()),
+                () -> new Gossip.PingRequest(random.nextLong(), diskId(), member(), members()),
                 () -> new Gossip.Ack(random.nextLong(), member(), members(), random.nextLong()),
                 () -> new Gossip.Nack(random.nextLong(), member(), members()),
                 () -> new Gossip.Digest(random.nextLong(), member(), TableDigest.of(members())),
@@ -236,11 +236,11 @@ public final class RandomMessages {
         MemberRecord.State state = oneOf(MemberRecord.State.values());
         long adopted = random.nextInt(1 << 20);
         return new MemberRecord(
-                store(),
+                diskId(),
                 new Generation(random.nextInt(1 << 20), random.nextLong()),
                 random.nextInt(1 << 10),
                 state,
-                state == MemberRecord.State.SUSPECT ? List.of(store(), store()) : List.of(),
+                state == MemberRecord.State.SUSPECT ? List.of(diskId(), diskId()) : List.of(),
                 new Profile(new Endpoint("host" + random.nextInt(9), 8443, 7000), oneOf(DiskState.values())),
                 new RingVersion(epoch(), random.nextLong()),
                 new Sweep(adopted, adopted / 2),
@@ -256,7 +256,7 @@ public final class RandomMessages {
                 random.nextInt(1 << 20));
     }
 
-    private DiskId store() {
+    private DiskId diskId() {
         return new DiskId(random.nextLong(), random.nextLong());
     }
 

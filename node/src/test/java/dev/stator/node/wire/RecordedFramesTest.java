@@ -110,9 +110,9 @@ final class RecordedFramesTest {
         } else if (sample instanceof Refusal refusal) {
             refusal.write(frame.apply(Frames.REFUSED));
         } else if (sample instanceof FrameSamples.Ping ping) {
-            Hello.writeLives(ping.lives(), frame.apply(Frames.PING));
+            Hello.writeGenerations(ping.generations(), frame.apply(Frames.PING));
         } else if (sample instanceof FrameSamples.Pong pong) {
-            Hello.writeLives(pong.lives(), frame.apply(Frames.PONG));
+            Hello.writeGenerations(pong.generations(), frame.apply(Frames.PONG));
         } else {
             throw new IllegalStateException("no frame holds " + sample);
         }
@@ -139,8 +139,8 @@ final class RecordedFramesTest {
             case Frames.HELLO -> Hello.read(body);
             case Frames.WELCOME -> Welcome.read(body);
             case Frames.REFUSED -> Refusal.read(body);
-            case Frames.PING -> new FrameSamples.Ping(Hello.readLives(body));
-            case Frames.PONG -> new FrameSamples.Pong(Hello.readLives(body));
+            case Frames.PING -> new FrameSamples.Ping(Hello.readGenerations(body));
+            case Frames.PONG -> new FrameSamples.Pong(Hello.readGenerations(body));
             default -> MessageCodec.read(reader.type(), body);
         };
     }

@@ -30,23 +30,23 @@ final class RefusalTest {
     }
 
     @Test
-    void callForAnotherStoreIsRefused() {
+    void callForAnotherNodeIsRefused() {
         assertThat(refused("cart", CALLER, OTHER)).isEqualTo("STORE");
     }
 
     @Test
-    void callerWithTheIdOfThisStoreIsRefused() {
+    void callerWithTheIdOfThisNodeIsRefused() {
         assertThat(refused("cart", HERE, HERE)).isEqualTo("STORE");
     }
 
     @Test
-    void removedStoreIsRefused() {
+    void removedNodeIsRefused() {
         assertThat(refused("cart", OTHER, HERE)).isEqualTo("REMOVED");
     }
 
     /** A namespace that is copied with its disks and Secrets must not harm the store that it was copied from. */
     @Test
-    void callerInAnotherNamespaceIsRefusedBeforeItsLifeCounts() {
+    void callerInAnotherNamespaceIsRefusedBeforeItsGenerationCounts() {
         LocalNode here = new LocalNode("cart", HERE, new Endpoint("cart-std-0.cart-nodes.shop.svc", 1, 2));
         SessionGenerations later = new SessionGenerations(new Generation(9, 9), new Generation(9, 9));
 
@@ -61,12 +61,12 @@ final class RefusalTest {
                 .isEmpty();
     }
 
-    private static Hello hello(String host, SessionGenerations lives) {
-        return new Hello(Hello.PROTOCOL, "cart", CALLER, HERE, 7, 0, new Endpoint(host, 1, 2), lives);
+    private static Hello hello(String host, SessionGenerations generations) {
+        return new Hello(Hello.PROTOCOL, "cart", CALLER, HERE, 7, 0, new Endpoint(host, 1, 2), generations);
     }
 
     @Test
-    void callerOfWhichALaterLifeIsKnownIsRefused() {
+    void callerOfWhichALaterGenerationIsKnownIsRefused() {
         SessionGenerations known = new SessionGenerations(new Generation(2, 7), new Generation(5, 1));
 
         assertThat(refused(

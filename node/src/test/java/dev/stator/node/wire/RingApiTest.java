@@ -34,7 +34,7 @@ final class RingApiTest {
     private final TestAuthority authority = new TestAuthority("internode");
 
     @AutoClose
-    private final TestNode store;
+    private final TestNode local;
 
     private final RingState ring;
 
@@ -50,8 +50,8 @@ final class RingApiTest {
                 D.redialMillisMin(),
                 D.redialMillisMax(),
                 D.idleMillisMax());
-        store = new TestNode("c", new DiskId(1, 1), files("stator://c/n1"), 1, settings, 0);
-        ring = TestNode.ring("c", 5, List.of(store.member()), Set.of());
+        local = new TestNode("c", new DiskId(1, 1), files("stator://c/n1"), 1, settings, 0);
+        ring = TestNode.ring("c", 5, List.of(local.member()), Set.of());
     }
 
     @Test
@@ -69,7 +69,7 @@ final class RingApiTest {
 
     @Test
     void refusedRingIsAConflictWithAReason() throws Exception {
-        store.refusal = Optional.of("epoch 5 is \"older\"");
+        local.refusal = Optional.of("epoch 5 is \"older\"");
 
         HttpResponse<byte[]> put = operator(request().PUT(body(RingStateCodec.encode(ring))));
 
@@ -83,7 +83,7 @@ final class RingApiTest {
         HttpResponse<byte[]> put = operator(request().PUT(body(new byte[] {1, 2, 3})));
 
         assertThat(put.statusCode()).isEqualTo(400);
-        assertThat(store.ring).isEmpty();
+        assertThat(local.ring).isEmpty();
     }
 
     @Test
@@ -104,7 +104,7 @@ final class RingApiTest {
     @Test
     void malformedPathIsNotFound() throws Exception {
         SSLContext operator = TestAuthority.client(files("stator://c/operator"));
-        try (Socket socket = operator.getSocketFactory().createSocket("127.0.0.1", store.port())) {
+        try (Socket socket = operator.getSocketFactory().createSocket("127.0.0.1", local.port())) {
             socket.setSoTimeout(20_000);
             String odd = "GET /v1/%F HTTP/1.1\r\nHost: n1\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(odd.getBytes(StandardCharsets.US_ASCII));
@@ -112,7 +112,7 @@ final class RingApiTest {
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
 
             assertThat(answer).startsWith("HTTP/1.1 404");
-            assertThat(store.bugs).isEmpty();
+            assertThat(local.bugs).isEmpty();
         }
     }
 
@@ -122,7 +122,7 @@ final class RingApiTest {
 
         assertThat(send(node, request().GET()).statusCode()).isEqualTo(403);
         assertThat(send(node, request().PUT(body(new byte[0]))).statusCode()).isEqualTo(403);
-        assertThat(store.ring).isEmpty();
+        assertThat(local.ring).isEmpty();
     }
 
     @Test
@@ -131,43 +131,43 @@ final class RingApiTest {
 
         assertThat(send(other, request().PUT(body(RingStateCodec.encode(ring)))).statusCode())
                 .isIn(403, 413);
-        assertThat(store.ring).isEmpty();
+        assertThat(local.ring).isEmpty();
     }
 
     @Test
     void acceptedRollbackIsAnsweredBeforeTheProcessRestarts() throws Exception {
-        HttpResponse<byte[]> put = operator(accept(store.id.toString()));
+        HttpResponse<byte[]> put = operator(accept(local.id.toString()));
 
         assertThat(put.statusCode()).isEqualTo(204);
-        assertThat(TestNode.next(store.rollbacks)).isEqualTo("accepted " + store.id);
-        assertThat(TestNode.next(store.rollbacks)).isEqualTo("begins anew");
+        assertThat(TestNode.next(local.rollbacks)).isEqualTo("accepted " + local.id);
+        assertThat(TestNode.next(local.rollbacks)).isEqualTo("begins anew");
     }
 
     @Test
     void refusedRollbackIsAConflictAndTheProcessContinues() throws Exception {
-        store.refusal = Optional.of("this node is not quarantined");
+        local.refusal = Optional.of("this node is not quarantined");
 
-        HttpResponse<byte[]> put = operator(accept(store.id.toString()));
+        HttpResponse<byte[]> put = operator(accept(local.id.toString()));
 
         assertThat(put.statusCode()).isEqualTo(409);
         assertThat(text(put)).contains("this node is not quarantined");
         assertThat(operator(request().GET()).statusCode()).as("process runs").isEqualTo(404);
-        assertThat(store.rollbacks).isEmpty();
+        assertThat(local.rollbacks).isEmpty();
     }
 
     @Test
-    void rollbackNeedsTheStoreIdAndTheOperatorsCertificate() throws Exception {
+    void rollbackNeedsTheDiskIdAndTheOperatorsCertificate() throws Exception {
         assertThat(operator(accept("")).statusCode()).isEqualTo(400);
         assertThat(operator(accept("cart-std-0")).statusCode()).isEqualTo(400);
         assertThat(operator(HttpRequest.newBuilder(uri(ROLLBACK)).GET()).statusCode())
                 .isEqualTo(405);
         assertThat(send(client(files("stator://c/n2")), accept("")).statusCode())
                 .isEqualTo(403);
-        assertThat(store.rollbacks).isEmpty();
+        assertThat(local.rollbacks).isEmpty();
     }
 
-    private HttpRequest.Builder accept(String storeId) {
-        return HttpRequest.newBuilder(uri(ROLLBACK)).PUT(HttpRequest.BodyPublishers.ofString(storeId));
+    private HttpRequest.Builder accept(String diskId) {
+        return HttpRequest.newBuilder(uri(ROLLBACK)).PUT(HttpRequest.BodyPublishers.ofString(diskId));
     }
 
     @Test
@@ -199,7 +199,7 @@ final class RingApiTest {
     }
 
     private URI uri(String path) {
-        return URI.create("https://127.0.0.1:" + store.port() + path);
+        return URI.create("https://127.0.0.1:" + local.port() + path);
     }
 
     private static HttpResponse<byte[]> send(HttpClient client, HttpRequest.Builder request) throws Exception {

@@ -43,7 +43,7 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     /** A message, its sender and the thread on which it arrived. */
     record Arrival(DiskId from, Message message, String thread) {}
 
-    record Reach(DiskId store, boolean reachable) {}
+    record Reach(DiskId diskId, boolean reachable) {}
 
     final DiskId id;
     final Internode internode;
@@ -52,8 +52,8 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     final BlockingQueue<Reach> reaches = new LinkedBlockingQueue<>();
     final BlockingQueue<Throwable> bugs = new LinkedBlockingQueue<>();
     volatile Optional<RingState> ring = Optional.empty();
-    volatile Generation life = Generation.UNKNOWN;
-    final Map<DiskId, Generation> lives = new ConcurrentHashMap<>(); // of others, the latest
+    volatile Generation generation = Generation.UNKNOWN;
+    final Map<DiskId, Generation> generations = new ConcurrentHashMap<>(); // of others, the latest
     final BlockingQueue<Generation> heardOfOwn = new LinkedBlockingQueue<>();
     volatile Optional<String> refusal = Optional.empty();
     final BlockingQueue<String> rollbacks =
@@ -162,10 +162,10 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     }
 
     /** Waits until the last report on {@code store} says {@code reachable}. */
-    void awaitReach(DiskId store, boolean reachable) throws InterruptedException {
-        while (!Boolean.valueOf(reachable).equals(reached.get(store))) {
+    void awaitReach(DiskId diskId, boolean reachable) throws InterruptedException {
+        while (!Boolean.valueOf(reachable).equals(reached.get(diskId))) {
             Reach reach = next(reaches);
-            reached.put(reach.store(), reach.reachable());
+            reached.put(reach.diskId(), reach.reachable());
         }
     }
 
@@ -195,13 +195,13 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     }
 
     @Override
-    public void reachable(DiskId store, boolean reachable) {
-        reaches.add(new Reach(store, reachable));
+    public void reachable(DiskId diskId, boolean reachable) {
+        reaches.add(new Reach(diskId, reachable));
     }
 
     @Override
-    public SessionGenerations lives(DiskId other) {
-        return new SessionGenerations(life, lives.getOrDefault(other, Generation.UNKNOWN));
+    public SessionGenerations generations(DiskId other) {
+        return new SessionGenerations(generation, generations.getOrDefault(other, Generation.UNKNOWN));
     }
 
     @Override
@@ -215,8 +215,8 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     }
 
     @Override
-    public Optional<Endpoint> endpointOf(DiskId store) {
-        return ring.flatMap(known -> known.member(store)).map(Member::endpoint);
+    public Optional<Endpoint> endpointOf(DiskId diskId) {
+        return ring.flatMap(known -> known.member(diskId)).map(Member::endpoint);
     }
 
     @Override
@@ -236,12 +236,12 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
     }
 
     @Override
-    public void accept(DiskId store, Consumer<Acceptance> then) {
+    public void accept(DiskId diskId, Consumer<Acceptance> then) {
         Optional<String> why = refusal;
         if (why.isPresent()) {
             then.accept(new Acceptance.Refused(why.get()));
         } else {
-            rollbacks.add("accepted " + store);
+            rollbacks.add("accepted " + diskId);
             then.accept(new Acceptance.Accepted(() -> rollbacks.add("begins anew")));
         }
     }

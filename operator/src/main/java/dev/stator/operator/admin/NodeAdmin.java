@@ -44,19 +44,19 @@ public final class NodeAdmin {
     /**
      * Returns why the node serves nothing, with its advice, if its disk seems to be an older copy (PROTOCOL rule 20).
      */
-    public static Optional<String> inDoubt(String adminUrl) {
-        return status(adminUrl).flatMap(NodeAdmin::doubtAndAdvice);
+    public static Optional<String> quarantine(String adminUrl) {
+        return status(adminUrl).flatMap(NodeAdmin::quarantineAndAdvice);
     }
 
-    public static Optional<String> doubtAndAdvice(JsonNode status) {
-        return inDoubt(status)
+    public static Optional<String> quarantineAndAdvice(JsonNode status) {
+        return quarantine(status)
                 .map(why -> status.has("inDoubtAdvice")
                         ? why + "; " + status.path("inDoubtAdvice").asText()
                         : why);
     }
 
     /** Returns why the node serves nothing, without its advice: the operator knows more than one node. */
-    static Optional<String> inDoubt(JsonNode status) {
+    static Optional<String> quarantine(JsonNode status) {
         return Optional.of(status.path("inDoubt")).filter(JsonNode::isTextual).map(JsonNode::asText);
     }
 
@@ -102,7 +102,7 @@ public final class NodeAdmin {
      * Returns the progress of the node's store with changes of the ring, by its report; empty if a part of that is
      * missing.
      */
-    public static Optional<DiskReport> storeReport(JsonNode status) {
+    public static Optional<DiskReport> diskReport(JsonNode status) {
         OptionalLong settled = count(status.path("settled"));
         Optional<Set<Integer>> unfilled = partitions(status.path("unfilledPartitions"));
         OptionalLong hints = count(status.path("hintsTotal"));
@@ -116,7 +116,7 @@ public final class NodeAdmin {
                 unfilled.get(),
                 sealed.asBoolean(),
                 hints.getAsLong(),
-                inDoubt(status).isPresent(),
+                quarantine(status).isPresent(),
                 disk.get()));
     }
 

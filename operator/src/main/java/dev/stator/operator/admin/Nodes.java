@@ -44,5 +44,5 @@ public interface Nodes {
      * Lets a store in doubt serve with the data on its disk; the node records that and restarts. Returns the node's
      * error, if any.
      */
-    Optional<String> acceptRollback(DiskId store, Address node, Access access);
+    Optional<String> acceptRollback(DiskId diskId, Address node, Access access);
 }

@@ -73,15 +73,15 @@ public final class PodNodes implements Nodes, AutoCloseable {
 
     /** Returns the report, or empty if it lacks an identity or an epoch. */
     static Optional<NodeReport> report(JsonNode status) {
-        JsonNode storeId = status.path("storeId");
+        JsonNode diskId = status.path("storeId");
         JsonNode clusterId = status.path("clusterId");
         JsonNode epoch = status.path("epoch");
-        if (!storeId.isTextual() || !clusterId.isTextual() || !epoch.isIntegralNumber() || epoch.asLong() < 0) {
+        if (!diskId.isTextual() || !clusterId.isTextual() || !epoch.isIntegralNumber() || epoch.asLong() < 0) {
             return Optional.empty();
         }
         try {
             return Optional.of(new NodeReport(
-                    DiskId.parse(storeId.asText()),
+                    DiskId.parse(diskId.asText()),
                     clusterId.asText(),
                     new RingEpoch(epoch.asLong()),
                     status.path("ringHash").asText(),
@@ -89,9 +89,9 @@ public final class PodNodes implements Nodes, AutoCloseable {
                     NodeAdmin.hintedBytes(status),
                     NodeAdmin.treePairsDue(status),
                     NodeAdmin.replicaBytes(status),
-                    NodeAdmin.inDoubt(status),
+                    NodeAdmin.quarantine(status),
                     NodeAdmin.unreachable(status),
-                    NodeAdmin.storeReport(status),
+                    NodeAdmin.diskReport(status),
                     NodeAdmin.links(status)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
@@ -137,9 +137,9 @@ public final class PodNodes implements Nodes, AutoCloseable {
     }
 
     @Override
-    public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
+    public Optional<String> acceptRollback(DiskId diskId, Address node, Access access) {
         try {
-            new RingPublisher(access.operator(), access.authorities()).acceptRollback(store, internode(node, access));
+            new RingPublisher(access.operator(), access.authorities()).acceptRollback(diskId, internode(node, access));
             return Optional.empty();
         } catch (AdminException e) {
             log.warn("{}", e.getMessage());

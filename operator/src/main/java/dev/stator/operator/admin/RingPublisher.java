@@ -97,8 +97,8 @@ public final class RingPublisher {
      * Blocks until the node has recorded that its store in doubt may serve with its data (PROTOCOL rule 20). Then the
      * node restarts.
      */
-    public void acceptRollback(DiskId store, Node node) throws AdminException {
-        byte[] id = store.toString().getBytes(StandardCharsets.US_ASCII);
+    public void acceptRollback(DiskId diskId, Node node) throws AdminException {
+        byte[] id = diskId.toString().getBytes(StandardCharsets.US_ASCII);
         put(node, ROLLBACK, id, "tell " + node.name() + " to accept its disk rollback");
     }
 

@@ -35,7 +35,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * second.
  */
 public record CertificateAuthority(Credential credential) {
-    public static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
+    public static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
     /** Certificates are valid from a little before their creation, since clocks differ. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
@@ -64,7 +64,7 @@ public record CertificateAuthority(Credential credential) {
     public static CertificateAuthority create(String commonName, Instant now) {
         KeyPair keys = newKeys();
         X500Principal name = named(commonName);
-        X509v3CertificateBuilder draft = draft(name, name, keys.getPublic(), now, now.plus(AUTHORITY_LIFE));
+        X509v3CertificateBuilder draft = draft(name, name, keys.getPublic(), now, now.plus(AUTHORITY_VALIDITY));
         try {
             JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
             draft.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
@@ -80,16 +80,16 @@ public record CertificateAuthority(Credential credential) {
      * Creates a key and its certificate, signed by this authority.
      *
      * @param names the names that the certificate is valid for, at least one
-     * @param life how long the certificate is valid; it ends with the authority at the latest
+     * @param validity how long the certificate is valid; it ends with the authority at the latest
      */
     public Credential issue(
-            String commonName, List<AlternativeName> names, Purpose purpose, Duration life, Instant now) {
+            String commonName, List<AlternativeName> names, Purpose purpose, Duration validity, Instant now) {
         if (names.isEmpty()) {
             throw new IllegalArgumentException(
                     "a certificate needs at least one subject alternative name: " + commonName);
         }
         X509Certificate issuer = credential.certificate();
-        Instant end = now.plus(life);
+        Instant end = now.plus(validity);
         Instant issuerEnd = issuer.getNotAfter().toInstant();
         KeyPair keys = newKeys();
         X509v3CertificateBuilder draft = draft(

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param internodeAuthorities the authorities that the operator trusts there
  */
 public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Certificate> internodeAuthorities) {
-    static final Duration LEAF_LIFE = Duration.ofDays(90);
+    static final Duration LEAF_VALIDITY = Duration.ofDays(90);
     /** The time that Secrets need to reach every pod, with a large margin. */
     private static final Duration SPREAD = Duration.ofDays(1);
 
@@ -308,7 +308,7 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
                             .anyMatch(any -> isSignedBy(known.certificate(), any)))
                     .filter(known -> VouchedNames.of(known.certificate()).are(alternativeNames))
                     .orElseGet(() -> new CertificateAuthority(authority)
-                            .issue(commonName, alternativeNames, purpose, LEAF_LIFE, now));
+                            .issue(commonName, alternativeNames, purpose, LEAF_VALIDITY, now));
         }
 
         private Optional<Credential> read(String secret, String entry) {

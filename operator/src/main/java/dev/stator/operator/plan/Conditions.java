@@ -192,13 +192,13 @@ public final class Conditions {
     private ConditionValue degraded() {
         Optional<Hold> stuck = plan.stuck();
         long sharing = live.map(RingHealth::partitionsSharingHosts).orElse(0L);
-        Optional<Hold> inDoubt = QuarantinedNodes.hold(store, seen);
+        Optional<Hold> quarantine = QuarantinedNodes.hold(store, seen);
         Optional<Hold> leaving = LeavingVolumes.hold(seen);
         List<String> lost = seen.ring().stream()
                 .flatMap(ring -> RingOperation.lostDisks(seen, ring).stream())
                 .toList();
-        if (inDoubt.isPresent()) {
-            return yes(inDoubt.get());
+        if (quarantine.isPresent()) {
+            return yes(quarantine.get());
         } else if (leaving.isPresent()) {
             return yes(leaving.get());
         } else if (stop.isPresent() && stuck.isEmpty()) {

@@ -74,7 +74,7 @@ final class MemberZones {
     /** Returns whether the node still has the disk of the member. A new disk joins where it is. */
     private boolean isOnItsDisk(Member member) {
         NodeReport report = seen.reports().get(member.name());
-        return report == null || report.storeId().equals(member.id());
+        return report == null || report.diskId().equals(member.id());
     }
 
     /** Returns whether all nodes answer and are on known hosts. Nodes of the first version move nothing. */
@@ -98,8 +98,8 @@ final class MemberZones {
         Map<DiskId, String> hosts = new HashMap<>();
         owners.forEach(member -> hosts.put(member.id(), now(member)));
         return new HashSet<>(hosts.values()).size() >= ring.factor()
-                && ring.placements().stream().map(Placement::newOwners).anyMatch(stores -> {
-                    List<String> taken = stores.stream()
+                && ring.placements().stream().map(Placement::newOwners).anyMatch(owners -> {
+                    List<String> taken = owners.stream()
                             .map(hosts::get)
                             .filter(Objects::nonNull)
                             .toList();

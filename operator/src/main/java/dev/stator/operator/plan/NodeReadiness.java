@@ -73,7 +73,7 @@ record NodeReadiness(
 
     private static Optional<String> trouble(Observed seen, String node, @Nullable NodePod pod) {
         NodeReport report = seen.reports().get(node);
-        if (report != null && report.inDoubt().isPresent()) {
+        if (report != null && report.quarantine().isPresent()) {
             return Optional.of("quarantined");
         }
         return pod == null ? Optional.empty() : pod.trouble();

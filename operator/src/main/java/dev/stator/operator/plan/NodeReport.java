@@ -18,13 +18,13 @@ import java.util.Set;
  * @param hintedBytes the size of its hints for other nodes
  * @param treePairsDue the comparisons with other owners that it still has to make
  * @param replicaBytes about how many bytes a partition takes that it owns; nodes of the first version do not report it
- * @param inDoubt the reason why its store serves nothing, if its disk went back in time (PROTOCOL rule 20)
+ * @param quarantine the reason why its store serves nothing, if its disk went back in time (PROTOCOL rule 20)
  * @param unreachable the members that it cannot reach
- * @param store its progress with changes of the ring; nodes of the first version do not report it
+ * @param diskReport its progress with changes of the ring; nodes of the first version do not report it
  * @param links its links to other stores; empty if its release knows no links
  */
 public record NodeReport(
-        DiskId storeId,
+        DiskId diskId,
         String clusterId,
         RingEpoch epoch,
         String ringHash,
@@ -32,13 +32,13 @@ public record NodeReport(
         OptionalLong hintedBytes,
         OptionalLong treePairsDue,
         OptionalLong replicaBytes,
-        Optional<String> inDoubt,
+        Optional<String> quarantine,
         Set<DiskId> unreachable,
-        Optional<DiskReport> store,
+        Optional<DiskReport> diskReport,
         Optional<List<LinkReport>> links) {
 
     /** Whether the node runs the first version, which neither moves replicas nor reports its progress. */
     boolean isOfFirstVersion() {
-        return store.isEmpty();
+        return diskReport.isEmpty();
     }
 }

@@ -22,7 +22,7 @@ final class QuarantinedNodes {
     static Optional<Hold> hold(KeyValueStore store, Observed seen) {
         List<String> nodes = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        seen.reports().forEach((name, report) -> report.inDoubt().ifPresent(why -> {
+        seen.reports().forEach((name, report) -> report.quarantine().ifPresent(why -> {
             nodes.add(name);
             reasons.add(name + " is quarantined after a disk rollback and serves no requests: " + why);
         }));
@@ -53,8 +53,8 @@ final class QuarantinedNodes {
             NodeReport report = seen.reports().get(member.name());
             NodePod pod = seen.pods().get(member.name());
             boolean isWhole = report != null
-                    && report.storeId().equals(member.id())
-                    && report.inDoubt().isEmpty()
+                    && report.diskId().equals(member.id())
+                    && report.quarantine().isEmpty()
                     && pod != null
                     && pod.isReady();
             missing += isWhole && !isMoving ? 0 : 1;

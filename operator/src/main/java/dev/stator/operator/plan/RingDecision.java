@@ -130,18 +130,18 @@ public sealed interface RingDecision {
                         "node " + entry.getKey() + " has cluster ID " + report.clusterId() + ", but this store has "
                                 + seen.clusterId()));
             }
-            String other = nodes.put(report.storeId(), entry.getKey());
+            String other = nodes.put(report.diskId(), entry.getKey());
             if (other != null) {
                 return Optional.of(Hold.stuck(
                         "StoreTwice",
-                        other + " and " + entry.getKey() + " have the same disk ID " + report.storeId()
+                        other + " and " + entry.getKey() + " have the same disk ID " + report.diskId()
                                 + ": one disk is a copy of the other"));
             }
             NodeReport twin = epochs.putIfAbsent(report.epoch(), report);
             if (twin != null && !twin.ringHash().equals(report.ringHash())) {
                 return Optional.of(Hold.stuck(
                         "RingConflict",
-                        "two nodes hold different rings of epoch " + report.epoch() + ": " + nodes.get(twin.storeId())
+                        "two nodes hold different rings of epoch " + report.epoch() + ": " + nodes.get(twin.diskId())
                                 + " and " + entry.getKey()));
             }
         }
@@ -197,7 +197,7 @@ public sealed interface RingDecision {
                 silent.add(slot.name());
             } else {
                 members.add(Member.joining(
-                        report.storeId(), slot.name(), zone, slot.capacityWeight(), endpoints.of(slot.name())));
+                        report.diskId(), slot.name(), zone, slot.capacityWeight(), endpoints.of(slot.name())));
             }
         }
         if (!silent.isEmpty()) {
@@ -293,7 +293,7 @@ public sealed interface RingDecision {
             RingState ring,
             EndpointOf endpoints) {
         Map<DiskId, DiskReport> reports = new HashMap<>();
-        seen.reports().values().forEach(node -> node.store().ifPresent(said -> reports.put(node.storeId(), said)));
+        seen.reports().values().forEach(node -> node.diskReport().ifPresent(said -> reports.put(node.diskId(), said)));
         return RingChange.next(
                 ring,
                 RingTarget.of(weights, zones, store, seen, ring, endpoints),
@@ -324,7 +324,7 @@ public sealed interface RingDecision {
         for (Member member : Members.present(ring)) {
             NodeReport report = seen.reports().get(member.name());
             if (report != null
-                    && report.storeId().equals(member.id())
+                    && report.diskId().equals(member.id())
                     && ring.epoch().isAfter(report.epoch())) {
                 behind.add(member.name());
             }

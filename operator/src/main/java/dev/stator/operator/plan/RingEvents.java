@@ -25,18 +25,18 @@ final class RingEvents {
 
     static List<StoreEvents.Event> of(RingState before, RingState after) {
         RingEvents all = new RingEvents(before, after);
-        all.removedStores();
+        all.removedDisks();
         after.members().values().forEach(all::member);
         return all.news;
     }
 
-    private void removedStores() {
+    private void removedDisks() {
         Set<DiskId> removed = new TreeSet<>(after.removed());
         removed.removeAll(before.removed());
-        for (DiskId store : removed) {
+        for (DiskId diskId : removed) {
             news.add(StoreEvents.Event.warning(
                     "DiskLost",
-                    "the disk of " + name(store) + " is lost (disk ID " + store
+                    "the disk of " + name(diskId) + " is lost (disk ID " + diskId
                             + "): its replicas are rebuilt on other disks from the remaining replicas"));
         }
         long empty = after.placements().stream()
@@ -51,8 +51,8 @@ final class RingEvents {
         }
     }
 
-    private String name(DiskId store) {
-        return after.member(store).map(Member::name).orElse(store.toString());
+    private String name(DiskId diskId) {
+        return after.member(diskId).map(Member::name).orElse(diskId.toString());
     }
 
     private void member(Member now) {

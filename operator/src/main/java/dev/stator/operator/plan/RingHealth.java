@@ -34,32 +34,32 @@ final class RingHealth {
         for (Member member : Members.present(ring)) {
             NodePod pod = seen.pods().get(member.name());
             NodeReport report = seen.reports().get(member.name());
-            boolean isItself = report == null || report.storeId().equals(member.id());
+            boolean isItself = report == null || report.diskId().equals(member.id());
             if (pod != null && pod.isReady() && isItself) {
                 ready.add(member.id());
             }
         }
-        for (DiskId store : ready) {
-            Set<DiskId> others = report(store).map(NodeReport::unreachable).stream()
+        for (DiskId diskId : ready) {
+            Set<DiskId> others = report(diskId).map(NodeReport::unreachable).stream()
                     .flatMap(Set::stream)
                     .filter(ready::contains)
                     .collect(Collectors.toSet());
-            cutOff.put(store, others);
+            cutOff.put(diskId, others);
         }
         target = Shares.target(ring);
         actual = Shares.actual(ring);
     }
 
-    double targetShare(DiskId store) {
-        return target.getOrDefault(store, 0.0);
+    double targetShare(DiskId diskId) {
+        return target.getOrDefault(diskId, 0.0);
     }
 
-    double actualShare(DiskId store) {
-        return actual.getOrDefault(store, 0.0);
+    double actualShare(DiskId diskId) {
+        return actual.getOrDefault(diskId, 0.0);
     }
 
-    private Optional<NodeReport> report(DiskId store) {
-        return ring.member(store).map(member -> seen.reports().get(member.name()));
+    private Optional<NodeReport> report(DiskId diskId) {
+        return ring.member(diskId).map(member -> seen.reports().get(member.name()));
     }
 
     /**
@@ -85,7 +85,7 @@ final class RingHealth {
 
     /** Returns a ready node that cannot reach others that are ready, with their names, as a part of a sentence. */
     Optional<String> cutOff() {
-        return cutOffFrom(store -> ready);
+        return cutOffFrom(diskId -> ready);
     }
 
     /** Returns the same among nodes that share a partition. Only these dial each other until they succeed. */
@@ -101,7 +101,7 @@ final class RingHealth {
             }
             List<String> names = needed.apply(member.id()).stream()
                     .filter(missing::contains)
-                    .flatMap(store -> ring.member(store).stream())
+                    .flatMap(diskId -> ring.member(diskId).stream())
                     .map(Member::name)
                     .sorted()
                     .toList();
@@ -132,11 +132,11 @@ final class RingHealth {
     int balancePercent() {
         double fullest = 1;
         double misplaced = 0;
-        for (Map.Entry<DiskId, Double> store : target.entrySet()) {
-            if (store.getValue() > 0) {
-                fullest = Math.max(fullest, actualShare(store.getKey()) / store.getValue());
+        for (Map.Entry<DiskId, Double> diskId : target.entrySet()) {
+            if (diskId.getValue() > 0) {
+                fullest = Math.max(fullest, actualShare(diskId.getKey()) / diskId.getValue());
             } else {
-                misplaced += actualShare(store.getKey());
+                misplaced += actualShare(diskId.getKey());
             }
         }
         return (int) Math.round(Math.min(100 / fullest, 100 * (1 - misplaced)));
@@ -171,7 +171,7 @@ final class RingHealth {
                 .filter(placement -> {
                     Set<String> hosts = new HashSet<>();
                     return placement.owners().stream()
-                            .filter(store -> !ring.removed().contains(store))
+                            .filter(diskId -> !ring.removed().contains(diskId))
                             .map(ring::member)
                             .map(member -> member.map(Member::name)
                                     .map(name -> seen.pods().get(name)))

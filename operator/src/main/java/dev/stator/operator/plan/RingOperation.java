@@ -73,7 +73,7 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
                 Members.beingReplaced(ring).stream().map(Member::name).collect(Collectors.toSet());
         for (Member member : Members.present(ring)) {
             NodeReport report = seen.reports().get(member.name());
-            if (report != null && !report.storeId().equals(member.id())) {
+            if (report != null && !report.diskId().equals(member.id())) {
                 lost.add(member.name());
             }
         }

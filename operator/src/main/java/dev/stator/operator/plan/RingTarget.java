@@ -40,7 +40,7 @@ final class RingTarget {
         weights.forEach((name, weight) -> {
             Optional<Target.Disk> disk = Optional.ofNullable(seen.reports().get(name))
                     .flatMap(report -> Optional.ofNullable(zones.get(name))
-                            .map(zone -> new Target.Disk(report.storeId(), zone, endpoints.of(name))));
+                            .map(zone -> new Target.Disk(report.diskId(), zone, endpoints.of(name))));
             nodes.add(new Target.Node(name, weight, disk));
         });
         return new Target(
@@ -54,7 +54,7 @@ final class RingTarget {
      */
     private static Set<DiskId> lost(Set<String> wanted, Observed seen, RingState ring) {
         Set<DiskId> reported =
-                seen.reports().values().stream().map(NodeReport::storeId).collect(Collectors.toSet());
+                seen.reports().values().stream().map(NodeReport::diskId).collect(Collectors.toSet());
         Set<DiskId> lost = new HashSet<>();
         for (Member member : Members.present(ring)) {
             if (!wanted.contains(member.name())

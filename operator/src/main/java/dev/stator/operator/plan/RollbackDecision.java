@@ -41,10 +41,10 @@ public sealed interface RollbackDecision {
     /**
      * These stores accept, and then the annotation is removed.
      *
-     * @param stores by the name of the node that reports it
+     * @param disks by the name of the node that reports it
      * @param passedOver other stores that the annotation means, each with the reason why it does not accept
      */
-    record Accept(SortedMap<String, DiskId> stores, List<String> passedOver) implements RollbackDecision {}
+    record Accept(SortedMap<String, DiskId> disks, List<String> passedOver) implements RollbackDecision {}
 
     /** Some stores have not reported yet. */
     record Wait(Hold hold) implements RollbackDecision {}
@@ -87,29 +87,29 @@ public sealed interface RollbackDecision {
         seen.knownRing().ifPresent(ring -> ring.members().values().stream()
                 .filter(member -> member.state() != Member.State.LEFT)
                 .forEach(member -> nodes.put(member.name(), Optional.of(member.id()))));
-        seen.reports().forEach((name, report) -> nodes.put(name, Optional.of(report.storeId())));
+        seen.reports().forEach((name, report) -> nodes.put(name, Optional.of(report.diskId())));
         return nodes;
     }
 
     private static RollbackDecision about(List<String> meant, boolean areNamed, Observed seen) {
-        SortedMap<String, DiskId> inDoubt = new TreeMap<>();
+        SortedMap<String, DiskId> quarantine = new TreeMap<>();
         List<String> sound = new ArrayList<>();
         List<String> unheard = new ArrayList<>();
         for (String name : meant) {
             NodeReport report = seen.reports().get(name);
             NodePod pod = seen.pods().get(name);
-            if (report != null && report.inDoubt().isPresent()) {
-                inDoubt.put(name, report.storeId());
+            if (report != null && report.quarantine().isPresent()) {
+                quarantine.put(name, report.diskId());
             } else if (report != null && pod != null && pod.isReady()) {
                 sound.add(name + " is not quarantined");
             } else { // away, or still asking the others what they remember of it
                 unheard.add(name + " has not reported whether it is quarantined");
             }
         }
-        if (!inDoubt.isEmpty()) {
+        if (!quarantine.isEmpty()) {
             List<String> passedOver = new ArrayList<>(unheard);
             passedOver.addAll(areNamed ? sound : List.of());
-            return new Accept(inDoubt, passedOver);
+            return new Accept(quarantine, passedOver);
         }
         return unheard.isEmpty()
                 ? new Refuse("nothing to accept: " + String.join(", ", sound))

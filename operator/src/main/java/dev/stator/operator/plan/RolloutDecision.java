@@ -219,7 +219,7 @@ public sealed interface RolloutDecision {
         }
         for (Member member : Members.present(seen.ring().get())) {
             NodeReport report = seen.reports().get(member.name());
-            boolean isHeard = report != null && report.storeId().equals(member.id());
+            boolean isHeard = report != null && report.diskId().equals(member.id());
             if (!isHeard && !lost.contains(member.name())) {
                 return Optional.of(Hold.waiting(
                         "StoreMissing", "node " + member.name() + " does not report disk ID " + member.id()));

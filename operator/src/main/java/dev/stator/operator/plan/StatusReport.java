@@ -259,7 +259,7 @@ public final class StatusReport {
     private static @Nullable Long hinted(Observed seen, Member member) {
         NodeReport report = seen.reports().get(member.name());
         return report == null
-                        || !report.storeId().equals(member.id())
+                        || !report.diskId().equals(member.id())
                         || report.hintedBytes().isEmpty()
                 ? null
                 : report.hintedBytes().getAsLong();

@@ -69,10 +69,10 @@ public final class StoreEvents {
     }
 
     /** Describes a store in doubt that serves again at a person's request. */
-    public static Event rollbackAccepted(String node, DiskId store) {
+    public static Event rollbackAccepted(String node, DiskId diskId) {
         return Event.normal(
                 "RollbackAccepted",
-                "node " + node + " (disk ID " + store
+                "node " + node + " (disk ID " + diskId
                         + ") leaves quarantine with the data on its disk, as the annotation "
                         + RollbackDecision.ANNOTATION
                         + " requests. Writes may be lost, and deleted keys may return");

@@ -45,7 +45,7 @@ public final class UnaffectedNodes {
                     && member.state() == Member.State.ACTIVE
                     && ready.contains(member.name())
                     && !moving.contains(member.id())
-                    && report.storeId().equals(member.id())
+                    && report.diskId().equals(member.id())
                     && hasSettled(report, ring)) {
                 bystanders.add(member.name());
             }
@@ -54,9 +54,9 @@ public final class UnaffectedNodes {
     }
 
     private static boolean hasSettled(NodeReport report, RingState ring) {
-        return report.inDoubt().isEmpty()
+        return report.quarantine().isEmpty()
                 && report.ringHash().equals(ring.hash().toString())
-                && report.store()
+                && report.diskReport()
                         .filter(disk -> disk.settled().equals(ring.epoch()))
                         .isPresent();
     }

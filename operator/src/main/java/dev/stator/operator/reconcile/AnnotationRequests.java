@@ -61,14 +61,14 @@ final class AnnotationRequests {
     private boolean answer(RollbackDecision rollback, List<Pod> pods, Nodes.Access access) {
         if (rollback instanceof RollbackDecision.Accept accept) {
             boolean isHeard = true;
-            for (Map.Entry<String, DiskId> store : accept.stores().entrySet()) {
-                List<Nodes.Address> node = addresses(pods, List.of(store.getKey()));
+            for (Map.Entry<String, DiskId> disk : accept.disks().entrySet()) {
+                List<Nodes.Address> node = addresses(pods, List.of(disk.getKey()));
                 Optional<String> complaint = node.isEmpty()
-                        ? Optional.of(store.getKey() + " has no address")
-                        : nodes.acceptRollback(store.getValue(), node.get(0), access);
+                        ? Optional.of(disk.getKey() + " has no address")
+                        : nodes.acceptRollback(disk.getValue(), node.get(0), access);
                 events.accept(complaint
                         .map(StoreEvents::rollbackNotTold)
-                        .orElseGet(() -> StoreEvents.rollbackAccepted(store.getKey(), store.getValue())));
+                        .orElseGet(() -> StoreEvents.rollbackAccepted(disk.getKey(), disk.getValue())));
                 isHeard &= complaint.isEmpty();
             }
             if (isHeard) {

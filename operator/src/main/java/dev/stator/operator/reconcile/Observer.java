@@ -81,7 +81,7 @@ final class Observer {
                 zones(seen, reports, recorded),
                 volumes,
                 growable(volumes),
-                recorded.map(ring -> heard.silent(ring, stores(reports), now)).orElse(Set.of()));
+                recorded.map(ring -> heard.silent(ring, diskIds(reports), now)).orElse(Set.of()));
     }
 
     /** Asks all nodes but the {@link UnaffectedNodes}. A node is asked again when its pod or the resource changes. */
@@ -115,8 +115,8 @@ final class Observer {
                         && condition.getStatus().equals("True"));
     }
 
-    private static Set<DiskId> stores(SortedMap<String, NodeReport> reports) {
-        return reports.values().stream().map(NodeReport::storeId).collect(Collectors.toSet());
+    private static Set<DiskId> diskIds(SortedMap<String, NodeReport> reports) {
+        return reports.values().stream().map(NodeReport::diskId).collect(Collectors.toSet());
     }
 
     private PoolState pool(String name, StatefulSet set, Collection<NodePod> pods) {
@@ -200,7 +200,7 @@ final class Observer {
         Map<String, String> zones = new HashMap<>();
         for (NodePod pod : pods.values()) {
             Optional<String> recorded = Optional.ofNullable(reports.get(pod.name()))
-                    .flatMap(report -> ring.flatMap(known -> known.member(report.storeId())))
+                    .flatMap(report -> ring.flatMap(known -> known.member(report.diskId())))
                     .map(Member::zone);
             pod.host()
                     .flatMap(host -> recorded.filter(zone -> zone.endsWith("/" + host))

@@ -31,7 +31,7 @@ class PodNodesTest {
     void reportOfANodeIsRead() {
         NodeReport report = report(FULL).orElseThrow();
 
-        assertThat(report.storeId()).hasToString("00000000000000070000000000000001");
+        assertThat(report.diskId()).hasToString("00000000000000070000000000000001");
         assertThat(report.clusterId()).isEqualTo("uid");
         assertThat(report.epoch()).isEqualTo(new RingEpoch(3));
         assertThat(report.ringHash()).isEqualTo("abc");
@@ -41,12 +41,12 @@ class PodNodesTest {
     }
 
     @Test
-    void reportQuotesTheNodesReasonForItsDoubt() {
+    void reportQuotesTheNodesReasonForItsQuarantine() {
         assertThat(report(FULL.replace("\"epoch\"", "\"inDoubt\": \"an older disk\", \"epoch\""))
                         .orElseThrow()
-                        .inDoubt())
+                        .quarantine())
                 .hasValue("an older disk");
-        assertThat(report(FULL).orElseThrow().inDoubt()).isEmpty();
+        assertThat(report(FULL).orElseThrow().quarantine()).isEmpty();
     }
 
     /** FAILURES 72. */

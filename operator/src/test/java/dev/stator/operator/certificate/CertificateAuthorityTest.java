@@ -95,7 +95,11 @@ class CertificateAuthorityTest {
     @Test
     void certificateEndsWithItsAuthorityAtTheLatest() {
         Credential leaf = users.issue(
-                "cart", ServerNames.local("cart"), Purpose.SERVER, CertificateAuthority.AUTHORITY_LIFE, now.plus(YEAR));
+                "cart",
+                ServerNames.local("cart"),
+                Purpose.SERVER,
+                CertificateAuthority.AUTHORITY_VALIDITY,
+                now.plus(YEAR));
 
         assertThat(leaf.certificate().getNotAfter())
                 .isEqualTo(users.credential().certificate().getNotAfter());

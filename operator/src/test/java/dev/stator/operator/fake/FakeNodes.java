@@ -44,10 +44,11 @@ public final class FakeNodes implements Nodes {
      * @param clusterId the cluster that the node was first started with
      * @param isFilled whether the node has copied the partitions that its ring gives it
      */
-    private record Disk(DiskId store, String clusterId, Optional<RingState> ring, boolean isInDoubt, boolean isFilled) {
+    private record Disk(
+            DiskId diskId, String clusterId, Optional<RingState> ring, boolean isQuarantined, boolean isFilled) {
         Optional<Member> member() {
             return ring.flatMap(known ->
-                    known.member(store).filter(member -> !known.removed().contains(store)));
+                    known.member(diskId).filter(member -> !known.removed().contains(diskId)));
         }
 
         DiskReport report(long hints) {
@@ -56,14 +57,14 @@ public final class FakeNodes implements Nodes {
                 for (int partition = 0; partition < known.partitions(); partition++) {
                     Placement placement = known.placement(partition);
                     if (placement.phase() == Placement.Phase.JOINT
-                            && placement.move().orElseThrow().to().equals(store)) {
+                            && placement.move().orElseThrow().to().equals(diskId)) {
                         joining.add(partition);
                     }
                 }
             });
             boolean isOwner = ring.stream()
                     .flatMap(known -> known.placements().stream())
-                    .anyMatch(placement -> placement.writers().contains(store));
+                    .anyMatch(placement -> placement.writers().contains(diskId));
             boolean isLeaving = member().filter(member -> member.state() == Member.State.LEAVING)
                     .isPresent();
             return new DiskReport(
@@ -71,8 +72,8 @@ public final class FakeNodes implements Nodes {
                     isFilled ? Set.of() : joining,
                     isLeaving && !isOwner,
                     hints,
-                    isInDoubt,
-                    isInDoubt ? DiskReport.Disk.IN_DOUBT : DiskReport.Disk.OK);
+                    isQuarantined,
+                    isQuarantined ? DiskReport.Disk.IN_DOUBT : DiskReport.Disk.OK);
         }
     }
 
@@ -115,7 +116,7 @@ public final class FakeNodes implements Nodes {
                 take(disk, ring);
             }
             Disk now = known(disk);
-            disks.put(disk, new Disk(now.store(), now.clusterId(), now.ring(), now.isInDoubt(), true));
+            disks.put(disk, new Disk(now.diskId(), now.clusterId(), now.ring(), now.isQuarantined(), true));
         });
     }
 
@@ -131,7 +132,7 @@ public final class FakeNodes implements Nodes {
         Disk now = known(disk);
         RingEpoch known = now.ring().map(RingState::epoch).orElse(RingEpoch.NONE);
         if (ring.clusterId().equals(now.clusterId()) && ring.epoch().isAfter(known)) {
-            disks.put(disk, new Disk(now.store(), now.clusterId(), Optional.of(ring), now.isInDoubt(), false));
+            disks.put(disk, new Disk(now.diskId(), now.clusterId(), Optional.of(ring), now.isQuarantined(), false));
         }
     }
 
@@ -141,7 +142,7 @@ public final class FakeNodes implements Nodes {
                         .member()
                         .filter(member -> member.state() != Member.State.LEFT)
                         .isPresent()
-                && !known(disk).isInDoubt()
+                && !known(disk).isQuarantined()
                 && !broken.contains(disk);
     }
 
@@ -154,7 +155,7 @@ public final class FakeNodes implements Nodes {
     public void wentBack(String node) {
         String disk = Objects.requireNonNull(disksByAddress.get("ip-of-" + node));
         Disk now = known(disk);
-        disks.put(disk, new Disk(now.store(), now.clusterId(), now.ring(), true, true));
+        disks.put(disk, new Disk(now.diskId(), now.clusterId(), now.ring(), true, true));
     }
 
     /** Takes a snapshot of a volume, which another volume can get, by their UIDs. */
@@ -229,7 +230,7 @@ public final class FakeNodes implements Nodes {
             at(node).ifPresent(disk -> reports.put(
                     node.name(),
                     new NodeReport(
-                            disk.store(),
+                            disk.diskId(),
                             disk.clusterId(),
                             disk.ring().map(RingState::epoch).orElse(RingEpoch.NONE),
                             disk.ring().map(ring -> ring.hash().toString()).orElse(""),
@@ -237,7 +238,7 @@ public final class FakeNodes implements Nodes {
                             OptionalLong.of(0),
                             OptionalLong.of(0),
                             OptionalLong.of(1_000),
-                            disk.isInDoubt() ? Optional.of("its disk went back") : Optional.empty(),
+                            disk.isQuarantined() ? Optional.of("its disk went back") : Optional.empty(),
                             Set.of(),
                             Optional.of(disk.report(hints)),
                             links.apply(node.name()))));
@@ -259,17 +260,17 @@ public final class FakeNodes implements Nodes {
     }
 
     @Override
-    public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
+    public Optional<String> acceptRollback(DiskId diskId, Address node, Access access) {
         Optional<Runnable> happening = onceTold;
         onceTold = Optional.empty();
         happening.ifPresent(Runnable::run);
-        Optional<Disk> disk =
-                at(node).filter(Disk::isInDoubt).filter(found -> found.store().equals(store));
+        Optional<Disk> disk = at(node).filter(Disk::isQuarantined)
+                .filter(found -> found.diskId().equals(diskId));
         disk.ifPresent(found -> {
             accepted.add(node.name());
             disks.put(
                     Objects.requireNonNull(disksByAddress.get(node.ip())),
-                    new Disk(found.store(), found.clusterId(), found.ring(), false, true));
+                    new Disk(found.diskId(), found.clusterId(), found.ring(), false, true));
         });
         return disk.isPresent() ? Optional.empty() : Optional.of(node.name() + " is away, or not in doubt");
     }

@@ -110,9 +110,9 @@ public final class FakeOperator {
         }
 
         @Override
-        public Optional<String> acceptRollback(DiskId store, Address node, Access access) {
+        public Optional<String> acceptRollback(DiskId diskId, Address node, Access access) {
             requireAlive();
-            return cluster.nodes().acceptRollback(store, node, access);
+            return cluster.nodes().acceptRollback(diskId, node, access);
         }
     }
 }

@@ -51,8 +51,8 @@ class RestartGroupTest {
         Placement moving = new Placement(
                 2,
                 Placement.Phase.JOINT,
-                List.of(Scene.storeOf(0), Scene.storeOf(1)),
-                Optional.of(new Placement.Move(Scene.storeOf(0), Scene.storeOf(3))));
+                List.of(Scene.diskOf(0), Scene.diskOf(1)),
+                Optional.of(new Placement.Move(Scene.diskOf(0), Scene.diskOf(3))));
 
         RingState ring = ring(4, node -> "host-" + node, List.of(moving, stable(2, 1)));
 
@@ -109,13 +109,13 @@ class RestartGroupTest {
     }
 
     private static Placement stable(int... nodes) {
-        return Placement.stable(1, Arrays.stream(nodes).mapToObj(Scene::storeOf).toList());
+        return Placement.stable(1, Arrays.stream(nodes).mapToObj(Scene::diskOf).toList());
     }
 
     private static RingState ring(int nodes, IntFunction<String> zones, List<Placement> placements) {
         List<Member> members = IntStream.range(0, nodes)
                 .mapToObj(node -> Member.joining(
-                        Scene.storeOf(node),
+                        Scene.diskOf(node),
                         Scene.node(node),
                         zones.apply(node) + "/host-" + node,
                         100,

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class RingDecisionTest {
     @Test
-    void firstRingIsPublishedOnceEveryStoreHasReported() {
+    void firstRingIsPublishedOnceEveryNodeHasReported() {
         RingDecision.Publish publish = (RingDecision.Publish) Scene.threeNodes().decideRing();
 
         assertThat(publish.ring().epoch()).isEqualTo(new RingEpoch(1));
         assertThat(publish.ring().clusterId()).isEqualTo(Scene.CLUSTER);
         assertThat(publish.ring().members().keySet())
-                .containsExactly(Scene.storeOf(0), Scene.storeOf(1), Scene.storeOf(2));
+                .containsExactly(Scene.diskOf(0), Scene.diskOf(1), Scene.diskOf(2));
     }
 
     @Test
@@ -108,17 +108,17 @@ class RingDecisionTest {
     }
 
     @Test
-    void foreignNodesAndCopiedStoresNeedAPerson() {
+    void foreignNodesAndCopiedDisksNeedAPerson() {
         Optional<RingState> ring = Optional.of(Scene.serving().ring());
 
-        assertThat(waitsBecause(Scene.serving().report(0, Scene.storeOf(0), "other", ring)))
+        assertThat(waitsBecause(Scene.serving().report(0, Scene.diskOf(0), "other", ring)))
                 .isEqualTo("ForeignNode");
-        assertThat(waitsBecause(Scene.serving().report(0, Scene.storeOf(1), Scene.CLUSTER, ring)))
+        assertThat(waitsBecause(Scene.serving().report(0, Scene.diskOf(1), Scene.CLUSTER, ring)))
                 .isEqualTo("StoreTwice");
     }
 
     @Test
-    void nodeWithAnEmptyDiskReplacesItsLostStore() {
+    void nodeWithAnEmptyDiskReplacesItsLostDisk() {
         DiskId fresh = new DiskId(8, 8);
 
         RingDecision.Publish publish = (RingDecision.Publish) Scene.serving()
@@ -126,7 +126,7 @@ class RingDecisionTest {
                 .zone(0, "zone-0")
                 .decideRing();
 
-        assertThat(publish.ring().removed()).containsExactly(Scene.storeOf(0));
+        assertThat(publish.ring().removed()).containsExactly(Scene.diskOf(0));
         assertThat(publish.ring().member(fresh).orElseThrow().name()).isEqualTo(Scene.node(0));
     }
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RollbackDecisionTest {
     @Test
-    void storeInDoubtWaitsForTheAnnotation() {
+    void nodeInQuarantineWaitsForTheAnnotation() {
         assertThat(RollbackDecision.decide(
-                        Scene.cart(), Scene.serving().inDoubt(1).seen()))
+                        Scene.cart(), Scene.serving().quarantine(1).seen()))
                 .isEqualTo(new RollbackDecision.None());
     }
 
@@ -33,16 +33,16 @@ class RollbackDecisionTest {
                 "cart-std-0 00000000000000070000000000000002       | 0 1",
             })
     void annotationMeansTheNamedStoresOrElseAll(String word, String accepted) {
-        Scene scene = Scene.serving().inDoubt(0).inDoubt(1);
+        Scene scene = Scene.serving().quarantine(0).quarantine(1);
 
         RollbackDecision.Accept accept = (RollbackDecision.Accept) decide(word, scene);
 
-        assertThat(accept.stores().keySet())
+        assertThat(accept.disks().keySet())
                 .containsExactlyElementsOf(List.of(accepted.split(" ")).stream()
                         .map(ordinal -> "cart-std-" + ordinal)
                         .toList());
-        assertThat(accept.stores()).allSatisfy((name, store) -> assertThat(store)
-                .isEqualTo(Scene.storeOf(Integer.parseInt(name.substring(name.length() - 1)))));
+        assertThat(accept.disks()).allSatisfy((name, store) -> assertThat(store)
+                .isEqualTo(Scene.diskOf(Integer.parseInt(name.substring(name.length() - 1)))));
         assertThat(accept.passedOver()).isEmpty();
     }
 
@@ -57,7 +57,7 @@ class RollbackDecisionTest {
                 "000000000000000700000000000000ff"
             })
     void unknownNameIsRefused(String word) {
-        assertThat(((RollbackDecision.Refuse) decide(word, Scene.serving().inDoubt(0))).why())
+        assertThat(((RollbackDecision.Refuse) decide(word, Scene.serving().quarantine(0))).why())
                 .startsWith("no node has the name or disk ID ")
                 .contains("the nodes are cart-std-0, cart-std-1, cart-std-2");
     }
@@ -65,7 +65,7 @@ class RollbackDecisionTest {
     @Test
     void annotationForNodesThatServeIsRefused() {
         assertThat(((RollbackDecision.Refuse)
-                                decide("cart-std-0", Scene.serving().inDoubt(1)))
+                                decide("cart-std-0", Scene.serving().quarantine(1)))
                         .why())
                 .isEqualTo("nothing to accept: cart-std-0 is not quarantined");
         assertThat(((RollbackDecision.Refuse) decide("yes", Scene.serving())).why())
@@ -81,7 +81,7 @@ class RollbackDecisionTest {
                 .contains("cart-std-0 has not reported");
         assertThat(waitsFor("cart-std-0", Scene.serving().silent(0).noPod(0))).contains("cart-std-0 has not reported");
         assertThat(waitsFor("yes", Scene.serving().silent(2))).contains("cart-std-2 has not reported");
-        assertThat(waitsFor("cart-std-0", Scene.serving().silent(0).inDoubt(1)))
+        assertThat(waitsFor("cart-std-0", Scene.serving().silent(0).quarantine(1)))
                 .as("the doubt of another node does not count")
                 .contains("cart-std-0 has not reported");
     }
@@ -90,11 +90,11 @@ class RollbackDecisionTest {
     @Test
     void silentNodeIsPassedOverAndNamedWhenOthersAccept() {
         RollbackDecision.Accept all = (RollbackDecision.Accept)
-                decide("yes", Scene.serving().inDoubt(0).silent(1));
+                decide("yes", Scene.serving().quarantine(0).silent(1));
         RollbackDecision.Accept named = (RollbackDecision.Accept)
-                decide("cart-std-0,cart-std-2", Scene.serving().inDoubt(0).silent(1));
+                decide("cart-std-0,cart-std-2", Scene.serving().quarantine(0).silent(1));
 
-        assertThat(all.stores()).containsOnlyKeys("cart-std-0");
+        assertThat(all.disks()).containsOnlyKeys("cart-std-0");
         assertThat(all.passedOver()).containsExactly("cart-std-1 has not reported whether it is quarantined");
         assertThat(named.passedOver()).containsExactly("cart-std-2 is not quarantined");
     }

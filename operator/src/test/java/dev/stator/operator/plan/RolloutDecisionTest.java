@@ -60,7 +60,7 @@ class RolloutDecisionTest {
     }
 
     @Test
-    void rolloutWaitsForANodeWithAnotherRingOrStore() {
+    void rolloutWaitsForANodeWithAnotherRingOrDisk() {
         Scene scene = Scene.serving().pod(0, "old", true);
 
         scene.report(1, Optional.of(Scene.twin(scene.ring())));

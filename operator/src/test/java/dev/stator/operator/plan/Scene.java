@@ -67,7 +67,7 @@ final class Scene {
         return "cart-std-" + ordinal;
     }
 
-    static DiskId storeOf(int ordinal) {
+    static DiskId diskOf(int ordinal) {
         return new DiskId(7, ordinal + 1);
     }
 
@@ -150,11 +150,11 @@ final class Scene {
     }
 
     Scene report(int ordinal, Optional<RingState> holds) {
-        return report(ordinal, storeOf(ordinal), CLUSTER, holds);
+        return report(ordinal, diskOf(ordinal), CLUSTER, holds);
     }
 
-    Scene report(int ordinal, DiskId store, String clusterId, Optional<RingState> holds) {
-        reports.put(node(ordinal), new Report(store, clusterId, holds));
+    Scene report(int ordinal, DiskId diskId, String clusterId, Optional<RingState> holds) {
+        reports.put(node(ordinal), new Report(diskId, clusterId, holds));
         return this;
     }
 
@@ -166,8 +166,8 @@ final class Scene {
     }
 
     /** Puts the store of a node in doubt. Its pod is not ready. */
-    Scene inDoubt(int ordinal) {
-        reported(ordinal).inDoubt = Optional.of("others have heard of 9 groups");
+    Scene quarantine(int ordinal) {
+        reported(ordinal).quarantine = Optional.of("others have heard of 9 groups");
         return pod(ordinal, TEMPLATE, false);
     }
 
@@ -178,7 +178,7 @@ final class Scene {
 
     /** Lets a node reach none of these. */
     Scene cutOff(int ordinal, Integer... others) {
-        reported(ordinal).unreachable = Stream.of(others).map(Scene::storeOf).collect(Collectors.toSet());
+        reported(ordinal).unreachable = Stream.of(others).map(Scene::diskOf).collect(Collectors.toSet());
         return this;
     }
 
@@ -230,12 +230,12 @@ final class Scene {
 
     /** Returns the ring one epoch later, after this node has left. Its replicas are on the disk of the next node. */
     static RingState without(RingState ring, int ordinal) {
-        DiskId gone = storeOf(ordinal);
+        DiskId gone = diskOf(ordinal);
         List<Member> members = ring.members().values().stream()
                 .map(member -> member.id().equals(gone) ? member.withState(Member.State.LEFT) : member)
                 .toList();
         List<DiskId> owners = ring.members().keySet().stream()
-                .filter(store -> !store.equals(gone))
+                .filter(owner -> !owner.equals(gone))
                 .toList();
         return new RingState(
                 ring.clusterId(),
@@ -259,17 +259,17 @@ final class Scene {
 
     /** A {@link NodeReport} whose parts a test can change. */
     private static final class Report {
-        private final DiskId store;
+        private final DiskId diskId;
         private final String clusterId;
         private final Optional<RingState> ring;
         private OptionalLong hintedBytes = OptionalLong.of(0);
         private OptionalLong treePairsDue = OptionalLong.of(0);
-        private Optional<String> inDoubt = Optional.empty();
+        private Optional<String> quarantine = Optional.empty();
         private Set<DiskId> unreachable = Set.of();
         private boolean isOfFirstVersion;
 
-        Report(DiskId store, String clusterId, Optional<RingState> ring) {
-            this.store = store;
+        Report(DiskId diskId, String clusterId, Optional<RingState> ring) {
+            this.diskId = diskId;
             this.clusterId = clusterId;
             this.ring = ring;
         }
@@ -278,7 +278,7 @@ final class Scene {
             RingEpoch epoch = ring.map(RingState::epoch).orElse(RingEpoch.NONE);
             DiskReport moves = new DiskReport(epoch, Set.of(), false, 0, false, DiskReport.Disk.OK);
             return new NodeReport(
-                    store,
+                    diskId,
                     clusterId,
                     epoch,
                     ring.map(held -> held.hash().toString()).orElse(""),
@@ -286,7 +286,7 @@ final class Scene {
                     hintedBytes,
                     treePairsDue,
                     OptionalLong.of(1_000),
-                    inDoubt,
+                    quarantine,
                     unreachable,
                     isOfFirstVersion ? Optional.empty() : Optional.of(moves),
                     Optional.empty());

@@ -217,8 +217,8 @@ class StatusReportTest {
     }
 
     @Test
-    void storeInDoubtIsReportedWithTheCommandsThatHelp() {
-        Scene scene = Scene.serving().inDoubt(1);
+    void nodeInQuarantineIsReportedWithTheCommandsThatHelp() {
+        Scene scene = Scene.serving().quarantine(1);
 
         KeyValueStoreStatus status = status(scene);
 
@@ -232,7 +232,7 @@ class StatusReportTest {
                 .contains("cart-std-1 is quarantined after a disk rollback and serves no requests:"
                         + " others have heard of 9 groups")
                 .contains("kubectl delete pvc data-cart-std-1 --wait=false; kubectl delete pod cart-std-1");
-        assertThat(message(status(scene.inDoubt(2)), "Degraded"))
+        assertThat(message(status(scene.quarantine(2)), "Degraded"))
                 .as("W nodes are in doubt")
                 .contains("kubectl annotate kvs cart stator.dev/accept-rollback=cart-std-1")
                 .doesNotContain("delete");

@@ -1,7 +1,7 @@
 package dev.stator.operator.plan;
 
+import static dev.stator.operator.plan.Scene.diskOf;
 import static dev.stator.operator.plan.Scene.node;
-import static dev.stator.operator.plan.Scene.storeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.ring.DiskId;
@@ -18,10 +18,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UnaffectedNodesTest {
-    private static final List<DiskId> OWNERS = List.of(storeOf(0), storeOf(1), storeOf(2));
+    private static final List<DiskId> OWNERS = List.of(diskOf(0), diskOf(1), diskOf(2));
     private static final Placement STABLE = Placement.stable(1, OWNERS);
     private static final Placement MOVING =
-            new Placement(2, Placement.Phase.JOINT, OWNERS, Optional.of(new Placement.Move(storeOf(0), storeOf(3))));
+            new Placement(2, Placement.Phase.JOINT, OWNERS, Optional.of(new Placement.Move(diskOf(0), diskOf(3))));
 
     private final Scene scene = new Scene();
     private final Set<String> ready = new HashSet<>();
@@ -54,7 +54,7 @@ class UnaffectedNodesTest {
         RingState ring = reported(30, STABLE);
 
         ready.remove(node(5));
-        scene.silent(6).inDoubt(7).report(8, storeOf(99), Scene.CLUSTER, Optional.of(ring));
+        scene.silent(6).quarantine(7).report(8, diskOf(99), Scene.CLUSTER, Optional.of(ring));
 
         assertThat(asked(ring)).containsExactly(node(5), node(6), node(7), node(8));
     }
@@ -63,7 +63,7 @@ class UnaffectedNodesTest {
     private RingState reported(int nodes, Placement placement) {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
-            members.add(new Member(storeOf(i), node(i), "z", 100, Member.State.ACTIVE, new Endpoint(node(i), 1, 2)));
+            members.add(new Member(diskOf(i), node(i), "z", 100, Member.State.ACTIVE, new Endpoint(node(i), 1, 2)));
             ready.add(node(i));
         }
         RingState ring = new RingState(Scene.CLUSTER, new RingEpoch(2), 3, members, List.of(placement), Set.of());

@@ -126,7 +126,7 @@ class LinksTest {
     }
 
     @Test
-    void removedStoreMayReturnWithinADayAndNeverAfterIt() {
+    void removedNodeMayReturnWithinADayAndNeverAfterIt() {
         link();
 
         cluster.applyAndRest(CART);

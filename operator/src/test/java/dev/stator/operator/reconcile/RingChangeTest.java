@@ -170,7 +170,7 @@ class RingChangeTest {
     }
 
     @Test
-    void storeThatIsRemovedByForceIsReplacedAndTheAnnotationIsRemoved() {
+    void nodeThatIsRemovedByForceIsReplacedAndTheAnnotationIsRemoved() {
         cluster.applyAndRest(CART.replace("replicas: 3", "replicas: 4"));
         cluster.nodes().isSilent("cart-std-1");
         String store = stores().get(1);

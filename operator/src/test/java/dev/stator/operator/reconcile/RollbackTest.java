@@ -22,7 +22,7 @@ class RollbackTest {
     }
 
     @Test
-    void nodeInDoubtIsReportedAndNotChanged() {
+    void nodeInQuarantineIsReportedAndNotChanged() {
         cluster.nodes().wentBack("cart-std-1");
         cluster.rest();
 
@@ -32,7 +32,7 @@ class RollbackTest {
     }
 
     @Test
-    void annotationReachesEachNodeInDoubtOnceAndIsRemoved() {
+    void annotationReachesEachNodeInQuarantineOnceAndIsRemoved() {
         cluster.nodes().wentBack("cart-std-1");
         cluster.nodes().wentBack("cart-std-2");
         cluster.rest();
@@ -50,7 +50,7 @@ class RollbackTest {
 
     /** An annotation is about the doubt that the person saw, and not about a later one. */
     @Test
-    void laterDoubtNeedsAnotherAnnotation() {
+    void laterQuarantineNeedsAnotherAnnotation() {
         cluster.nodes().wentBack("cart-std-1");
         cluster.annotate(WORD, "yes");
         cluster.rest();

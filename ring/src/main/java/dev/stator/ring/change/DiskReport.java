@@ -11,11 +11,11 @@ import java.util.Set;
  * @param unfilled the partitions that the store is joining at that epoch and has not filled
  * @param sealed whether the store owns no partition and accepts no more writes
  * @param hints the number of hints that the store keeps for others
- * @param inDoubt whether the disk seems older than peers remember it (PROTOCOL rule 20)
+ * @param quarantined whether the disk seems older than peers remember it (PROTOCOL rule 20)
  * @param disk the state of its disk space
  */
 public record DiskReport(
-        RingEpoch settled, Set<Integer> unfilled, boolean sealed, long hints, boolean inDoubt, Disk disk) {
+        RingEpoch settled, Set<Integer> unfilled, boolean sealed, long hints, boolean quarantined, Disk disk) {
 
     /** The states of a disk as {@code /status} names them, in lower case. */
     public enum Disk {
@@ -35,7 +35,7 @@ public record DiskReport(
 
     /** Returns whether the store may be a source or a receiver of moves. */
     boolean isTrusted() {
-        return !inDoubt && disk != Disk.IN_DOUBT;
+        return !quarantined && disk != Disk.IN_DOUBT;
     }
 
     /** Returns whether the store may get partitions: from {@code FILLING} on it accepts none. */

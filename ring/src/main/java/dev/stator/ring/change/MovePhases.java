@@ -19,12 +19,12 @@ import java.util.Optional;
  * </pre>
  */
 final class MovePhases {
-    private final MoveReadiness stores;
+    private final MoveReadiness readiness;
     private final Limits limits;
     private final Obstacles obstacles;
 
-    MovePhases(MoveReadiness stores, Limits limits, Obstacles obstacles) {
-        this.stores = stores;
+    MovePhases(MoveReadiness readiness, Limits limits, Obstacles obstacles) {
+        this.readiness = readiness;
         this.limits = limits;
         this.obstacles = obstacles;
     }
@@ -37,27 +37,28 @@ final class MovePhases {
         Placement.Move move = now.move().get();
         return switch (now.phase()) {
             case STABLE -> now;
-            case JOINT -> stores.isRemoved(move.to()) ? stable(now, now.owners()) : afterJoint(partition, now, move);
+            case JOINT -> readiness.isRemoved(move.to()) ? stable(now, now.owners()) : afterJoint(partition, now, move);
             case READ_NEW -> afterReadNew(now, move);
             case JOINT_BACK -> isSwitched(now.newOwners(), move.to(), move.from()) ? stable(now, now.owners()) : now;
         };
     }
 
     private Placement afterReadNew(Placement now, Placement.Move move) {
-        if (stores.isGone(move.to())) {
+        if (readiness.isGone(move.to())) {
             return stable(now, now.owners());
-        } else if (stores.isRemoved(move.to())) {
+        } else if (readiness.isRemoved(move.to())) {
             return next(now, Placement.Phase.JOINT_BACK);
         }
         return isSwitched(now.owners(), move.from(), move.to()) ? stable(now, now.newOwners()) : now;
     }
 
     private Placement afterJoint(int partition, Placement now, Placement.Move move) {
-        boolean isFilled = stores.isFilled(move.to(), partition);
-        if (isFilled && stores.isActive(move.to())) {
+        boolean isFilled = readiness.isFilled(move.to(), partition);
+        if (isFilled && readiness.isActive(move.to())) {
             return next(now, Placement.Phase.READ_NEW);
         }
-        boolean isUnwanted = !stores.isActive(move.to()) || stores.isStranded(now.owners(), move.from(), move.to());
+        boolean isUnwanted =
+                !readiness.isActive(move.to()) || readiness.isStranded(now.owners(), move.from(), move.to());
         if (isUnwanted && mayGoBack(now)) {
             return stable(now, now.owners());
         }
@@ -69,19 +70,19 @@ final class MovePhases {
     }
 
     private void waitFor(Placement.Move move) {
-        Optional<MoveReadiness.Blocked> blocked = stores.blockedReceiver(move.to());
-        if (blocked.isEmpty() && !stores.isRemoved(move.from()) && !stores.hasSettled(move.from())) {
-            blocked = Optional.of(new MoveReadiness.Blocked(stores.whyNot(move.from()), move.from()));
+        Optional<MoveReadiness.Blocked> blocked = readiness.blockedReceiver(move.to());
+        if (blocked.isEmpty() && !readiness.isRemoved(move.from()) && !readiness.hasSettled(move.from())) {
+            blocked = Optional.of(new MoveReadiness.Blocked(readiness.whyNot(move.from()), move.from()));
         }
         obstacles.replicaWaits(
                 blocked.map(MoveReadiness.Blocked::reason).orElse(Obstacle.Reason.MOVING),
-                stores.name(blocked.map(MoveReadiness.Blocked::store).orElse(move.to())));
+                readiness.name(blocked.map(MoveReadiness.Blocked::diskId).orElse(move.to())));
     }
 
     /** Returns whether enough old owners are left. Otherwise only the new owner may have some acknowledged writes. */
     private boolean mayGoBack(Placement now) {
-        return !stores.isRemoved(now.move().orElseThrow().from())
-                || stores.left(now.owners()).size() >= limits.writeQuorum();
+        return !readiness.isRemoved(now.move().orElseThrow().from())
+                || readiness.left(now.owners()).size() >= limits.writeQuorum();
     }
 
     /**
@@ -90,27 +91,27 @@ final class MovePhases {
      * alive, so its removal proves nothing.
      */
     private boolean isSwitched(List<DiskId> before, DiskId goes, DiskId comes) {
-        if (stores.isInDoubt(comes)) { // the data of the leaving owner may still be needed
-            obstacles.replicaWaits(Obstacle.Reason.STORE_IN_DOUBT, stores.name(comes));
+        if (readiness.isQuarantined(comes)) { // the data of the leaving owner may still be needed
+            obstacles.replicaWaits(Obstacle.Reason.STORE_IN_DOUBT, readiness.name(comes));
             return false;
         }
-        if (stores.hasSettled(goes)) {
+        if (readiness.hasSettled(goes)) {
             return true;
         }
-        List<DiskId> others = new ArrayList<>(stores.left(before));
+        List<DiskId> others = new ArrayList<>(readiness.left(before));
         others.remove(goes);
         int enough = Math.max(before.size() - limits.readQuorum() + 1, limits.writeQuorum());
-        int needed = stores.isRemoved(goes) ? Math.min(enough, others.size()) : enough;
-        if (others.stream().filter(stores::hasSettled).count() >= needed) {
+        int needed = readiness.isRemoved(goes) ? Math.min(enough, others.size()) : enough;
+        if (others.stream().filter(readiness::hasSettled).count() >= needed) {
             return true;
         }
-        DiskId missing = stores.isRemoved(goes)
+        DiskId missing = readiness.isRemoved(goes)
                 ? others.stream()
-                        .filter(other -> !stores.hasSettled(other))
+                        .filter(other -> !readiness.hasSettled(other))
                         .findFirst()
                         .orElseThrow()
                 : goes;
-        obstacles.replicaWaits(stores.whyNot(missing), stores.name(missing));
+        obstacles.replicaWaits(readiness.whyNot(missing), readiness.name(missing));
         return false;
     }
 

@@ -37,71 +37,71 @@ final class MoveReadiness {
         this.limits = limits;
     }
 
-    String name(DiskId store) {
-        Member member = members.get(store);
-        return member == null ? store.toString() : member.name();
+    String name(DiskId diskId) {
+        Member member = members.get(diskId);
+        return member == null ? diskId.toString() : member.name();
     }
 
-    String zone(DiskId store) {
-        Member member = members.get(store);
+    String zone(DiskId diskId) {
+        Member member = members.get(diskId);
         return member == null ? "" : member.zone();
     }
 
-    boolean isRemoved(DiskId store) {
-        return removed.contains(store);
+    boolean isRemoved(DiskId diskId) {
+        return removed.contains(diskId);
     }
 
     /** Returns whether the store is being removed because its disk is gone, so that it cannot answer. */
-    boolean isGone(DiskId store) {
-        return gone.contains(store);
+    boolean isGone(DiskId diskId) {
+        return gone.contains(diskId);
     }
 
-    boolean isActive(DiskId store) {
-        Member member = members.get(store);
-        return member != null && member.state() == Member.State.ACTIVE && !isRemoved(store);
+    boolean isActive(DiskId diskId) {
+        Member member = members.get(diskId);
+        return member != null && member.state() == Member.State.ACTIVE && !isRemoved(diskId);
     }
 
     /** Returns whether the store has the recorded ring and no pending write of an earlier one. */
-    boolean hasSettled(DiskId store) {
-        return ring.members().containsKey(store)
-                && trusted(store)
+    boolean hasSettled(DiskId diskId) {
+        return ring.members().containsKey(diskId)
+                && trusted(diskId)
                         .filter(report -> report.settled().equals(ring.epoch()))
                         .isPresent();
     }
 
     /** Returns whether the store has filled this partition, which it is joining. */
-    boolean isFilled(DiskId store, int partition) {
-        return hasSettled(store)
-                && trusted(store)
+    boolean isFilled(DiskId diskId, int partition) {
+        return hasSettled(diskId)
+                && trusted(diskId)
                         .filter(report -> !report.unfilled().contains(partition))
                         .isPresent();
     }
 
-    boolean isInDoubt(DiskId store) {
-        DiskReport report = reports.get(store);
-        return !isRemoved(store) && report != null && !report.isTrusted();
+    boolean isQuarantined(DiskId diskId) {
+        DiskReport report = reports.get(diskId);
+        return !isRemoved(diskId) && report != null && !report.isTrusted();
     }
 
-    private Optional<DiskReport> trusted(DiskId store) {
-        return isRemoved(store)
+    private Optional<DiskReport> trusted(DiskId diskId) {
+        return isRemoved(diskId)
                 ? Optional.empty()
-                : Optional.ofNullable(reports.get(store)).filter(DiskReport::isTrusted);
+                : Optional.ofNullable(reports.get(diskId)).filter(DiskReport::isTrusted);
     }
 
-    boolean isMember(DiskId store) {
-        return members.containsKey(store);
+    boolean isMember(DiskId diskId) {
+        return members.containsKey(diskId);
     }
 
     /** Returns whether the store will not be able to take replicas soon. */
-    boolean isAbsent(DiskId store) {
-        return !isMember(store)
-                || isGivenUp(store)
-                || trusted(store).filter(report -> !report.hasRoom()).isPresent();
+    boolean isAbsent(DiskId diskId) {
+        return !isMember(diskId)
+                || isGivenUp(diskId)
+                || trusted(diskId).filter(report -> !report.hasRoom()).isPresent();
     }
 
     /** Returns whether moves no longer wait for the store. */
-    private boolean isGivenUp(DiskId store) {
-        return isRemoved(store) || isInDoubt(store) || (silent.contains(store) && !reports.containsKey(store));
+    private boolean isGivenUp(DiskId diskId) {
+        return isRemoved(diskId) || isQuarantined(diskId) || (silent.contains(diskId) && !reports.containsKey(diskId));
     }
 
     /**
@@ -141,14 +141,14 @@ final class MoveReadiness {
     }
 
     /** A store that others wait for. */
-    record Blocked(Obstacle.Reason reason, DiskId store) {}
+    record Blocked(Obstacle.Reason reason, DiskId diskId) {}
 
     /** Returns the reason why a store has not settled the ring. */
-    Obstacle.Reason whyNot(DiskId store) {
-        if (isInDoubt(store)) {
+    Obstacle.Reason whyNot(DiskId diskId) {
+        if (isQuarantined(diskId)) {
             return Obstacle.Reason.STORE_IN_DOUBT;
         }
-        return reports.containsKey(store) ? Obstacle.Reason.STORE_BEHIND : Obstacle.Reason.STORE_SILENT;
+        return reports.containsKey(diskId) ? Obstacle.Reason.STORE_BEHIND : Obstacle.Reason.STORE_SILENT;
     }
 
     /** Returns the sources of a replica: its owner, or the other owners if that one is removed. */

@@ -28,7 +28,7 @@ final class NewMoves {
 
     private final List<Placement> before;
     private final List<Placement> placements; // changed in place
-    private final MoveReadiness stores;
+    private final MoveReadiness readiness;
     private final Limits limits;
     private final Obstacles obstacles;
     private final Map<DiskId, Integer> filling = new HashMap<>();
@@ -44,12 +44,12 @@ final class NewMoves {
     NewMoves(
             List<Placement> before,
             List<Placement> placements,
-            MoveReadiness stores,
+            MoveReadiness readiness,
             Limits limits,
             Obstacles obstacles) {
         this.before = before;
         this.placements = placements;
-        this.stores = stores;
+        this.readiness = readiness;
         this.limits = limits;
         this.obstacles = obstacles;
         for (int partition = 0; partition < placements.size(); partition++) {
@@ -81,7 +81,7 @@ final class NewMoves {
         Placement.Move best = null;
         int fewest = Integer.MAX_VALUE;
         for (DiskId from : now.owners()) {
-            if (!wanted.contains(from) && stores.isRemoved(from) == isLost) {
+            if (!wanted.contains(from) && readiness.isRemoved(from) == isLost) {
                 Optional<DiskId> to = receiver(now, from, wanted);
                 if (to.isPresent() && neighbours(now, from, to.get()) < fewest) {
                     fewest = neighbours(now, from, to.get());
@@ -110,12 +110,12 @@ final class NewMoves {
     private int neighbours(Placement now, DiskId from, DiskId to) {
         int neighbours = 0;
         for (DiskId owner : now.owners()) {
-            if (!owner.equals(from) && stores.zone(owner).equals(stores.zone(to))) {
+            if (!owner.equals(from) && readiness.zone(owner).equals(readiness.zone(to))) {
                 neighbours += now.owners().size();
             } else if (!owner.equals(from)
-                    && Location.of(stores.zone(owner))
+                    && Location.of(readiness.zone(owner))
                             .zone()
-                            .equals(Location.of(stores.zone(to)).zone())) {
+                            .equals(Location.of(readiness.zone(to)).zone())) {
                 neighbours++;
             }
         }
@@ -123,12 +123,12 @@ final class NewMoves {
     }
 
     private void begin(int partition, Placement now, Placement.Move move) {
-        Optional<MoveReadiness.Blocked> blocked = stores.blockedReceiver(move.to());
-        if (blocked.isPresent() && stores.isAbsent(move.to()) && isUrgent(move)) {
+        Optional<MoveReadiness.Blocked> blocked = readiness.blockedReceiver(move.to());
+        if (blocked.isPresent() && readiness.isAbsent(move.to()) && isUrgent(move)) {
             urgent.put(partition, move.from());
             absent.add(move.to());
         }
-        blocked = blocked.or(() -> stores.blockedSource(now.owners(), move.from()));
+        blocked = blocked.or(() -> readiness.blockedSource(now.owners(), move.from()));
         if (blocked.isPresent()) {
             waiting.put(partition, blocked.get());
         } else if (filling.getOrDefault(move.to(), 0) < fillingMax(move.to())) {
@@ -140,9 +140,9 @@ final class NewMoves {
         }
     }
 
-    private int fillingMax(DiskId store) {
+    private int fillingMax(DiskId diskId) {
         int copying = limits.maxConcurrentTransfers();
-        return Math.max(copying, Math.min(WAITING_MAX, copying + 2 * filled.getOrDefault(store, 0)));
+        return Math.max(copying, Math.min(WAITING_MAX, copying + 2 * filled.getOrDefault(diskId, 0)));
     }
 
     /**
@@ -150,7 +150,7 @@ final class NewMoves {
      * leaving store waits for nodes that have never joined, since the other nodes may lack the space.
      */
     private boolean isUrgent(Placement.Move move) {
-        return stores.isRemoved(move.from()) || (!stores.isActive(move.from()) && stores.isMember(move.to()));
+        return readiness.isRemoved(move.from()) || (!readiness.isActive(move.from()) && readiness.isMember(move.to()));
     }
 
     /** Returns the stores that cannot take the replicas that must leave their owners now. */
@@ -170,7 +170,7 @@ final class NewMoves {
     /** Notes why replicas wait. Nodes that have not joined have an obstacle of their own. */
     void explain() {
         waiting.values().stream()
-                .filter(blocked -> stores.isMember(blocked.store()))
-                .forEach(blocked -> obstacles.replicaWaits(blocked.reason(), stores.name(blocked.store())));
+                .filter(blocked -> readiness.isMember(blocked.diskId()))
+                .forEach(blocked -> obstacles.replicaWaits(blocked.reason(), readiness.name(blocked.diskId())));
     }
 }

@@ -57,7 +57,7 @@ final class NextMembers {
     static NextMembers next(RingState ring, Target target, Map<DiskId, DiskReport> reports, Obstacles obstacles) {
         NextMembers nextMembers = new NextMembers(ring, target, obstacles);
         for (Target.Node node : target.nodes()) {
-            node.disk().ifPresent(disk -> nextMembers.reported.add(disk.store()));
+            node.disk().ifPresent(disk -> nextMembers.reported.add(disk.diskId()));
         }
         nextMembers.indexNames();
         nextMembers.removeLost();
@@ -94,7 +94,7 @@ final class NextMembers {
                 .filter(this::isActive)
                 .forEach(member -> zones.merge(Location.of(member.zone()).zone(), member.weight(), Integer::sum));
         boolean hasFewZones = !zones.isEmpty() && zones.size() < ring.factor();
-        List<WeightedDisk> stores = new ArrayList<>();
+        List<WeightedDisk> disks = new ArrayList<>();
         for (Target.Node node : expected) {
             String zone = hasFewZones
                     ? Collections.min(zones.entrySet(), Map.Entry.comparingByValue())
@@ -106,9 +106,9 @@ final class NextMembers {
                             location.zone().equals(zone) && !location.host().equals(zone));
             String place = hasHosts ? new Location(zone, "unknown host of " + node.name()).text() : zone;
             zones.merge(zone, node.weight(), Integer::sum);
-            stores.add(new WeightedDisk(new DiskId(-1, stores.size()), place, node.weight()));
+            disks.add(new WeightedDisk(new DiskId(-1, disks.size()), place, node.weight()));
         }
-        return stores;
+        return disks;
     }
 
     /** Returns whether every wanted node has joined. */
@@ -163,11 +163,11 @@ final class NextMembers {
         }
     }
 
-    private SortedSet<DiskId> stillMembers(Set<DiskId> stores) {
+    private SortedSet<DiskId> stillMembers(Set<DiskId> disks) {
         SortedSet<DiskId> still = new TreeSet<>();
-        for (DiskId store : stores) {
-            if (members.containsKey(store) && !removed.contains(store)) {
-                still.add(store);
+        for (DiskId diskId : disks) {
+            if (members.containsKey(diskId) && !removed.contains(diskId)) {
+                still.add(diskId);
             }
         }
         return still;
@@ -175,7 +175,9 @@ final class NextMembers {
 
     /** Returns whether the member's node runs on a new disk, and no other node runs on the member's disk. */
     private boolean isReplaced(Member member, Target.Disk disk) {
-        return !members.containsKey(disk.store()) && !removed.contains(disk.store()) && !reported.contains(member.id());
+        return !members.containsKey(disk.diskId())
+                && !removed.contains(disk.diskId())
+                && !reported.contains(member.id());
     }
 
     /** Returns the lost stores that are the last ones with the data of some partition. */
@@ -215,8 +217,8 @@ final class NextMembers {
                 continue;
             }
             Target.Disk disk = node.disk().get();
-            Member known = members.get(disk.store());
-            if (removed.contains(disk.store())) {
+            Member known = members.get(disk.diskId());
+            if (removed.contains(disk.diskId())) {
                 isComplete = false;
                 if (present == null) {
                     expect(node);
@@ -225,13 +227,13 @@ final class NextMembers {
                 }
                 obstacles.add(
                         Obstacle.Reason.REMOVED_STORE_RETURNED,
-                        node.name() + " has disk ID " + disk.store()
+                        node.name() + " has disk ID " + disk.diskId()
                                 + ", which was permanently removed: delete its disk, so that it starts empty");
             } else if (present == null
                     ? known == null || known.state() == Member.State.LEFT
-                    : present.id().equals(disk.store())) {
+                    : present.id().equals(disk.diskId())) {
                 if (present == null) {
-                    joined.add(disk.store());
+                    joined.add(disk.diskId());
                 }
                 put(node, disk);
             } else {
@@ -256,22 +258,22 @@ final class NextMembers {
     }
 
     private void put(Target.Node node, Target.Disk disk) {
-        Member known = members.get(disk.store());
+        Member known = members.get(disk.diskId());
         Member before = known == null || known.state() == Member.State.LEFT ? null : known;
-        Member after = Member.joining(disk.store(), node.name(), disk.zone(), node.weight(), disk.endpoint());
+        Member after = Member.joining(disk.diskId(), node.name(), disk.zone(), node.weight(), disk.endpoint());
         if (node.weight() > 0) {
-            wanted.add(disk.store());
+            wanted.add(disk.diskId());
             if (before != null && before.state() == Member.State.LEAVING) {
                 changes.add(node.name() + " stays");
             }
         } else {
-            weightless.add(disk.store());
+            weightless.add(disk.diskId());
             if (before != null) { // it leaves below, if enough nodes stay
                 after = new Member(
                         after.id(), after.name(), after.zone(), before.weight(), before.state(), after.endpoint());
             }
         }
-        members.put(disk.store(), after);
+        members.put(disk.diskId(), after);
     }
 
     /** Keeps both members where a node runs on another member's disk: only a person can tell which is right. */
@@ -284,7 +286,7 @@ final class NextMembers {
             wanted.add(known.id());
             obstacles.add(
                     Obstacle.Reason.DISK_EXCHANGED,
-                    node.name() + " has disk ID " + disk.store() + ", which belongs to " + known.name()
+                    node.name() + " has disk ID " + disk.diskId() + ", which belongs to " + known.name()
                             + ": give each node its own disk");
         }
     }
@@ -305,8 +307,8 @@ final class NextMembers {
                                 + " nodes would be left: add nodes");
             }
         } else if (!leaving.isEmpty()) {
-            for (DiskId store : leaving) {
-                members.computeIfPresent(store, (id, member) -> member.withState(Member.State.LEAVING));
+            for (DiskId diskId : leaving) {
+                members.computeIfPresent(diskId, (id, member) -> member.withState(Member.State.LEAVING));
             }
             changes.add(names(leaving) + (leaving.size() == 1 ? " begins" : " begin") + " to leave");
         }
@@ -329,11 +331,11 @@ final class NextMembers {
             leaving.removeAll(placement.writers());
         }
         List<String> left = new ArrayList<>();
-        for (DiskId store : leaving) {
-            boolean isRemoved = removed.contains(store);
-            if (isRemoved || hasProvenToBeEmpty(store, reports.get(store))) {
-                members.computeIfPresent(store, (id, member) -> member.withState(Member.State.LEFT));
-                left.add((isRemoved ? "the lost disk of " : "") + names(Set.of(store)));
+        for (DiskId diskId : leaving) {
+            boolean isRemoved = removed.contains(diskId);
+            if (isRemoved || hasProvenToBeEmpty(diskId, reports.get(diskId))) {
+                members.computeIfPresent(diskId, (id, member) -> member.withState(Member.State.LEFT));
+                left.add((isRemoved ? "the lost disk of " : "") + names(Set.of(diskId)));
             }
         }
         if (!left.isEmpty()) {
@@ -341,8 +343,8 @@ final class NextMembers {
         }
     }
 
-    private boolean hasProvenToBeEmpty(DiskId store, @Nullable DiskReport report) {
-        String name = names(Set.of(store));
+    private boolean hasProvenToBeEmpty(DiskId diskId, @Nullable DiskReport report) {
+        String name = names(Set.of(diskId));
         if (report == null) {
             obstacles.add(Obstacle.Reason.STORE_LEAVING, name + " owns no more partitions, but is unreachable");
         } else if (!report.settled().equals(ring.epoch()) || !report.isTrusted() || !report.sealed()) {
@@ -359,11 +361,11 @@ final class NextMembers {
         return false;
     }
 
-    private String names(Set<DiskId> stores) {
+    private String names(Set<DiskId> disks) {
         List<String> names = new ArrayList<>();
-        for (DiskId store : stores) {
-            Member member = members.get(store);
-            names.add(member == null ? store.toString() : member.name());
+        for (DiskId diskId : disks) {
+            Member member = members.get(diskId);
+            names.add(member == null ? diskId.toString() : member.name());
         }
         return Obstacles.listed(names);
     }

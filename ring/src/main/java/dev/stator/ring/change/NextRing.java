@@ -52,8 +52,8 @@ final class NextRing {
             return new RingChange.Hold(obstacles.list(), progress(moving, moving));
         }
         NextMembers nextMembers = NextMembers.next(ring, target, reports, obstacles);
-        MoveReadiness stores = new MoveReadiness(ring, nextMembers, reports, silent, limits);
-        MovePhases phases = new MovePhases(stores, limits, obstacles);
+        MoveReadiness disks = new MoveReadiness(ring, nextMembers, reports, silent, limits);
+        MovePhases phases = new MovePhases(disks, limits, obstacles);
         List<Placement> placements = new ArrayList<>(ring.partitions());
         for (int partition = 0; partition < ring.partitions(); partition++) {
             placements.add(phases.next(partition, ring.placement(partition)));
@@ -71,9 +71,9 @@ final class NextRing {
                 dealFirstPlaces(placements, plan.table());
             } else {
                 if (nextMembers.isComplete()) {
-                    takeBackUnwanted(placements, plan.table(), stores);
+                    takeBackUnwanted(placements, plan.table(), disks);
                 }
-                begin(nextMembers, placements, plan, stores);
+                begin(nextMembers, placements, plan, disks);
             }
         }
         return answer(nextMembers, placements, progress(moving(placements), left));
@@ -92,7 +92,7 @@ final class NextRing {
         Map<DiskId, String> nodes = new HashMap<>();
         for (Target.Node node : target.nodes()) {
             node.disk()
-                    .map(disk -> nodes.put(disk.store(), node.name()))
+                    .map(disk -> nodes.put(disk.diskId(), node.name()))
                     .ifPresent(other -> obstacles.add(
                             Obstacle.Reason.STORE_TWICE,
                             other + " and " + node.name() + " have the same disk ID: one disk is a copy of the other"));
@@ -113,15 +113,14 @@ final class NextRing {
     /** @param without stores that get no share */
     private Plan plan(NextMembers nextMembers, List<Placement> placements, Set<DiskId> without) {
         PlanRequest present = PlanRequest.from(ringOf(nextMembers, placements));
-        List<WeightedDisk> stores = new ArrayList<>(present.stores());
-        stores.addAll(nextMembers.expected());
-        stores.removeIf(store -> without.contains(store.store()));
-        return PlacementPlanner.plan(
-                new PlanRequest(stores, present.factor(), present.partitions(), present.present()));
+        List<WeightedDisk> disks = new ArrayList<>(present.disks());
+        disks.addAll(nextMembers.expected());
+        disks.removeIf(diskId -> without.contains(diskId.diskId()));
+        return PlacementPlanner.plan(new PlanRequest(disks, present.factor(), present.partitions(), present.present()));
     }
 
-    private void begin(NextMembers nextMembers, List<Placement> placements, Plan plan, MoveReadiness stores) {
-        NewMoves starts = new NewMoves(ring.placements(), placements, stores, limits, obstacles);
+    private void begin(NextMembers nextMembers, List<Placement> placements, Plan plan, MoveReadiness disks) {
+        NewMoves starts = new NewMoves(ring.placements(), placements, disks, limits, obstacles);
         starts.begin(plan.table());
         Set<DiskId> absent = starts.absentReceivers();
         if (!absent.isEmpty()
@@ -131,12 +130,12 @@ final class NextRing {
         starts.explain();
     }
 
-    private void takeBackUnwanted(List<Placement> placements, List<List<DiskId>> table, MoveReadiness stores) {
+    private void takeBackUnwanted(List<Placement> placements, List<List<DiskId>> table, MoveReadiness disks) {
         for (int partition = 0; partition < placements.size(); partition++) {
             Placement now = placements.get(partition);
             if (now.phase() == Placement.Phase.JOINT
                     && !table.get(partition).contains(now.move().orElseThrow().to())
-                    && stores.isActive(now.move().orElseThrow().from())) {
+                    && disks.isActive(now.move().orElseThrow().from())) {
                 placements.set(partition, MovePhases.stable(now, now.owners()));
             }
         }

@@ -18,11 +18,11 @@ public final class SilentDisks {
 
     /** Returns the stores that have not answered for a while. One that never answered counts from now on. */
     public Set<DiskId> of(RingState ring, Collection<DiskId> answering, Instant now) {
-        answering.forEach(store -> heard.put(store, now));
+        answering.forEach(diskId -> heard.put(diskId, now));
         heard.keySet().retainAll(ring.members().keySet());
         Set<DiskId> silent = new HashSet<>(ring.members().keySet());
-        silent.removeIf(store ->
-                !heard.computeIfAbsent(store, never -> now).plus(SILENT).isBefore(now));
+        silent.removeIf(diskId ->
+                !heard.computeIfAbsent(diskId, never -> now).plus(SILENT).isBefore(now));
         return silent;
     }
 }

@@ -29,7 +29,7 @@ public record Target(List<Node> nodes, Set<DiskId> lost, Set<DiskId> forced) {
     public record Node(String name, int weight, Optional<Disk> disk) {}
 
     /** The store that a running node reports, and where the node is. */
-    public record Disk(DiskId store, String zone, Endpoint endpoint) {}
+    public record Disk(DiskId diskId, String zone, Endpoint endpoint) {}
 
     public Target {
         nodes = List.copyOf(nodes);

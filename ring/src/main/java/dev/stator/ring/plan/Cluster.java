@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * zone of its own, and each node as a host.
  */
 final class Cluster {
-    private final List<WeightedDisk> stores;
+    private final List<WeightedDisk> disks;
     private final Map<DiskId, Integer> numbers;
     private final int[] zoneOf;
     private final int[] weight;
@@ -29,26 +29,26 @@ final class Cluster {
 
     /** @param factor N */
     Cluster(List<WeightedDisk> unordered, int factor) {
-        stores = unordered.stream()
-                .sorted(Comparator.comparing(WeightedDisk::store))
+        disks = unordered.stream()
+                .sorted(Comparator.comparing(WeightedDisk::diskId))
                 .toList();
-        numbers = new HashMap<>(stores.size() * 2);
-        zoneOf = new int[stores.size()];
-        weight = new int[stores.size()];
-        hostOf = new int[stores.size()];
-        hostWeight = new long[stores.size()];
+        numbers = new HashMap<>(disks.size() * 2);
+        zoneOf = new int[disks.size()];
+        weight = new int[disks.size()];
+        hostOf = new int[disks.size()];
+        hostWeight = new long[disks.size()];
         boolean hasEnoughHosts =
-                stores.stream().map(WeightedDisk::zone).distinct().count() >= factor;
+                disks.stream().map(WeightedDisk::zone).distinct().count() >= factor;
         Map<String, Integer> hosts = new HashMap<>();
         SortedMap<String, List<Integer>> byZone = new TreeMap<>();
-        for (int node = 0; node < stores.size(); node++) {
-            WeightedDisk store = stores.get(node);
-            numbers.put(store.store(), node);
-            weight[node] = store.weight();
-            String zoneName = hasEnoughHosts ? Location.of(store.zone()).zone() : store.zone();
+        for (int node = 0; node < disks.size(); node++) {
+            WeightedDisk disk = disks.get(node);
+            numbers.put(disk.diskId(), node);
+            weight[node] = disk.weight();
+            String zoneName = hasEnoughHosts ? Location.of(disk.zone()).zone() : disk.zone();
             byZone.computeIfAbsent(zoneName, zone -> new ArrayList<>()).add(node);
-            hostOf[node] = hasEnoughHosts ? hosts.computeIfAbsent(store.zone(), host -> hosts.size()) : node;
-            hostWeight[hostOf[node]] += store.weight();
+            hostOf[node] = hasEnoughHosts ? hosts.computeIfAbsent(disk.zone(), host -> hosts.size()) : node;
+            hostWeight[hostOf[node]] += disk.weight();
         }
         nodesOf = new int[byZone.size()][];
         hostsOf = new int[byZone.size()][];
@@ -69,7 +69,7 @@ final class Cluster {
     }
 
     int size() {
-        return stores.size();
+        return disks.size();
     }
 
     int zones() {
@@ -103,12 +103,12 @@ final class Cluster {
         return hostWeight[host];
     }
 
-    DiskId store(int node) {
-        return stores.get(node).store();
+    DiskId diskId(int node) {
+        return disks.get(node).diskId();
     }
 
     /** Returns the number of a store, or -1 if the store is not in this cluster. */
-    int number(DiskId store) {
-        return numbers.getOrDefault(store, -1);
+    int number(DiskId disk) {
+        return numbers.getOrDefault(disk, -1);
     }
 }

@@ -30,7 +30,7 @@ public final class PlacementPlanner {
     private PlacementPlanner() {}
 
     public static Plan plan(PlanRequest request) {
-        Cluster cluster = new Cluster(request.stores(), request.factor());
+        Cluster cluster = new Cluster(request.disks(), request.factor());
         ZoneLimits spread = new ZoneLimits(cluster, request.factor());
         Quotas quotas = new Quotas(cluster, spread, request.factor(), request.partitions());
         Draft draft =
@@ -47,11 +47,11 @@ public final class PlacementPlanner {
 
     /** Returns the first ring of a cluster, epoch 1. Its ACTIVE members own the partitions. */
     public static RingState firstRing(String clusterId, List<Member> members, int factor, int partitions) {
-        List<WeightedDisk> stores = members.stream()
+        List<WeightedDisk> disks = members.stream()
                 .filter(member -> member.state() == Member.State.ACTIVE)
                 .map(WeightedDisk::of)
                 .toList();
-        return plan(PlanRequest.initial(stores, factor, partitions)).toRing(clusterId, RingEpoch.NONE.next(), members);
+        return plan(PlanRequest.initial(disks, factor, partitions)).toRing(clusterId, RingEpoch.NONE.next(), members);
     }
 
     private static int[] present(PlanRequest request, Cluster cluster) {
@@ -78,7 +78,7 @@ public final class PlacementPlanner {
             for (int i = 0; i < nodes.length; i++) {
                 int slot = draft.firstSlot(partition) + i;
                 nodes[i] = draft.owner(slot);
-                owners[i] = cluster.store(nodes[i]);
+                owners[i] = cluster.diskId(nodes[i]);
             }
             firsts[nodes[0]]++;
             zoneViolations += spread.isKeptBy(nodes, cluster) ? 0 : 1;
@@ -89,7 +89,7 @@ public final class PlacementPlanner {
         List<Plan.Share> shares = new ArrayList<>(cluster.size());
         for (int node = 0; node < cluster.size(); node++) {
             shares.add(new Plan.Share(
-                    cluster.store(node), quotas.of(node).value(), draft.load(node), firstTargets[node], firsts[node]));
+                    cluster.diskId(node), quotas.of(node).value(), draft.load(node), firstTargets[node], firsts[node]));
         }
         return new Plan(draft.factor(), table, shares, draft.moves(), lowerBound, zoneViolations, nodeViolations);
     }

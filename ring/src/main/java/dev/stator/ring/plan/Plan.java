@@ -38,7 +38,7 @@ public record Plan(
      * @param firstTarget the partitions it should coordinate
      * @param firsts the partitions it coordinates in the table
      */
-    public record Share(DiskId store, double quota, int load, double firstTarget, int firsts) {
+    public record Share(DiskId diskId, double quota, int load, double firstTarget, int firsts) {
 
         /** How far the load is from the quota, in replicas. */
         public double deviation() {

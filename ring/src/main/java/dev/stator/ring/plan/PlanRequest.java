@@ -15,11 +15,11 @@ import java.util.Set;
  * @param present the owners per partition, or an empty list where nothing is placed yet. It may break every rule: name
  *     stores that are gone, or put two owners into one zone
  */
-public record PlanRequest(List<WeightedDisk> stores, int factor, int partitions, List<List<DiskId>> present) {
+public record PlanRequest(List<WeightedDisk> disks, int factor, int partitions, List<List<DiskId>> present) {
     public static final int MAX_PARTITIONS = 1 << 20;
 
     public PlanRequest {
-        stores = List.copyOf(stores);
+        disks = List.copyOf(disks);
         present = List.copyOf(present);
         if (factor < 1) {
             throw new IllegalArgumentException("the factor is at least 1, not " + factor);
@@ -28,13 +28,13 @@ public record PlanRequest(List<WeightedDisk> stores, int factor, int partitions,
             throw new IllegalArgumentException("partitions must be 1.." + MAX_PARTITIONS + ", not " + partitions);
         }
         Set<DiskId> distinct = new HashSet<>();
-        for (WeightedDisk store : stores) {
-            if (!distinct.add(store.store())) {
-                throw new IllegalArgumentException("a node is listed twice: " + store.store());
+        for (WeightedDisk disk : disks) {
+            if (!distinct.add(disk.diskId())) {
+                throw new IllegalArgumentException("a node is listed twice: " + disk.diskId());
             }
         }
-        if (stores.size() < factor) {
-            throw new IllegalArgumentException("a factor of " + factor + " needs as many nodes, not " + stores.size());
+        if (disks.size() < factor) {
+            throw new IllegalArgumentException("a factor of " + factor + " needs as many nodes, not " + disks.size());
         }
         if (!present.isEmpty() && present.size() != partitions) {
             throw new IllegalArgumentException(
@@ -48,8 +48,8 @@ public record PlanRequest(List<WeightedDisk> stores, int factor, int partitions,
     }
 
     /** Returns a request for a first placement. */
-    public static PlanRequest initial(List<WeightedDisk> stores, int factor, int partitions) {
-        return new PlanRequest(stores, factor, partitions, List.of());
+    public static PlanRequest initial(List<WeightedDisk> disks, int factor, int partitions) {
+        return new PlanRequest(disks, factor, partitions, List.of());
     }
 
     /**
@@ -57,13 +57,13 @@ public record PlanRequest(List<WeightedDisk> stores, int factor, int partitions,
      * counts as made.
      */
     public static PlanRequest from(RingState ring) {
-        List<WeightedDisk> stores = ring.members().values().stream()
+        List<WeightedDisk> disks = ring.members().values().stream()
                 .filter(member ->
                         member.state() == Member.State.ACTIVE && !ring.removed().contains(member.id()))
                 .map(WeightedDisk::of)
                 .toList();
         List<List<DiskId>> present =
                 ring.placements().stream().map(Placement::newOwners).toList();
-        return new PlanRequest(stores, ring.factor(), ring.partitions(), present);
+        return new PlanRequest(disks, ring.factor(), ring.partitions(), present);
     }
 }

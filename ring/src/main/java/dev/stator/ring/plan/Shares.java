@@ -18,15 +18,15 @@ public final class Shares {
      */
     public static SortedMap<DiskId, Double> target(RingState ring) {
         PlanRequest request = PlanRequest.from(ring);
-        Cluster cluster = new Cluster(request.stores(), request.factor());
+        Cluster cluster = new Cluster(request.disks(), request.factor());
         Quotas quotas =
                 new Quotas(cluster, new ZoneLimits(cluster, request.factor()), request.factor(), request.partitions());
         double all = (double) request.factor() * request.partitions();
         SortedMap<DiskId, Double> shares = new TreeMap<>();
-        ring.members().keySet().forEach(store -> shares.put(store, 0.0));
-        request.stores()
-                .forEach(store -> shares.put(
-                        store.store(), quotas.of(cluster.number(store.store())).value() / all));
+        ring.members().keySet().forEach(disk -> shares.put(disk, 0.0));
+        request.disks()
+                .forEach(disk -> shares.put(
+                        disk.diskId(), quotas.of(cluster.number(disk.diskId())).value() / all));
         return shares;
     }
 
@@ -34,11 +34,11 @@ public final class Shares {
     public static SortedMap<DiskId, Double> actual(RingState ring) {
         Map<DiskId, Integer> replicas = new HashMap<>();
         for (Placement placement : ring.placements()) {
-            placement.owners().forEach(store -> replicas.merge(store, 1, Integer::sum));
+            placement.owners().forEach(disk -> replicas.merge(disk, 1, Integer::sum));
         }
         double all = (double) ring.factor() * ring.partitions();
         SortedMap<DiskId, Double> shares = new TreeMap<>();
-        ring.members().keySet().forEach(store -> shares.put(store, replicas.getOrDefault(store, 0) / all));
+        ring.members().keySet().forEach(disk -> shares.put(disk, replicas.getOrDefault(disk, 0) / all));
         return shares;
     }
 }

@@ -4,14 +4,14 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 
 /** A store as the planner sees it: its failure domain, and its capacity relative to other stores. */
-public record WeightedDisk(DiskId store, String zone, int weight) {
+public record WeightedDisk(DiskId diskId, String zone, int weight) {
     public WeightedDisk {
         if (zone.isEmpty()) {
-            throw new IllegalArgumentException("a node needs a zone: " + store);
+            throw new IllegalArgumentException("a node needs a zone: " + diskId);
         }
         if (weight < 1 || weight > Member.MAX_WEIGHT) {
             throw new IllegalArgumentException(
-                    "weight of " + store + " must be 1.." + Member.MAX_WEIGHT + ", not " + weight);
+                    "weight of " + diskId + " must be 1.." + Member.MAX_WEIGHT + ", not " + weight);
         }
     }
 

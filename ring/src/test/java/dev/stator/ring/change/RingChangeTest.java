@@ -84,17 +84,17 @@ class RingChangeTest {
         }
     }
 
-    private void learn(DiskId store, String what) {
+    private void learn(DiskId diskId, String what) {
         switch (what) {
-            case "settled" -> reports.put(store, report(EPOCH, Set.of()));
-            case "unfilled" -> reports.put(store, report(EPOCH, Set.of(0)));
-            case "behind" -> reports.put(store, report(new RingEpoch(6), Set.of()));
+            case "settled" -> reports.put(diskId, report(EPOCH, Set.of()));
+            case "unfilled" -> reports.put(diskId, report(EPOCH, Set.of(0)));
+            case "behind" -> reports.put(diskId, report(new RingEpoch(6), Set.of()));
             case "filling" ->
-                reports.put(store, new DiskReport(EPOCH, Set.of(), false, 0, false, DiskReport.Disk.FILLING));
+                reports.put(diskId, new DiskReport(EPOCH, Set.of(), false, 0, false, DiskReport.Disk.FILLING));
             case "doubted" ->
-                reports.put(store, new DiskReport(EPOCH, Set.of(), false, 0, true, DiskReport.Disk.IN_DOUBT));
-            case "silent" -> silent.add(store);
-            case "removed" -> removed.add(store);
+                reports.put(diskId, new DiskReport(EPOCH, Set.of(), false, 0, true, DiskReport.Disk.IN_DOUBT));
+            case "silent" -> silent.add(diskId);
+            case "removed" -> removed.add(diskId);
             default -> throw new IllegalArgumentException(what);
         }
     }
@@ -259,7 +259,7 @@ class RingChangeTest {
     /** The owner x has to be replaced by y or by z. */
     @ParameterizedTest
     @CsvSource({"true, silent", "true, filling", "true, doubted", "false, silent", "false, filling", "false, doubted"})
-    void anotherStoreTakesAReplicaWhoseReceiverIsOutOfReach(boolean isLost, String state) {
+    void anotherNodeTakesAReplicaWhoseReceiverIsOutOfReach(boolean isLost, String state) {
         names = List.of("1", "2", "x", "y", "z");
         if (isLost) {
             removed.add(id("x"));
@@ -306,7 +306,7 @@ class RingChangeTest {
     }
 
     @Test
-    void aLeavingStoreHasLeftWhenItIsSealedAndHasDeliveredItsHints() {
+    void aLeavingNodeHasLeftWhenItIsSealedAndHasDeliveredItsHints() {
         RingState ring = at(Placement.stable(4, List.of(id("1"), id("2"), id("y"))), Set.of());
         reportAll();
 
@@ -416,10 +416,10 @@ class RingChangeTest {
     }
 
     /** Nodes 1, 2 and y, one of them on this disk. */
-    private Target with(String name, DiskId store) {
+    private Target with(String name, DiskId diskId) {
         List<Target.Node> nodes = new ArrayList<>(wanted("1", "2", "y").nodes());
         nodes.replaceAll(node -> node.name().equals(name)
-                ? new Target.Node(name, 100, Optional.of(new Target.Disk(store, "z" + name, endpoint(name))))
+                ? new Target.Node(name, 100, Optional.of(new Target.Disk(diskId, "z" + name, endpoint(name))))
                 : node);
         return Target.of(nodes);
     }
@@ -432,7 +432,7 @@ class RingChangeTest {
         return new DiskId(0, name.charAt(0));
     }
 
-    private static String name(DiskId store) {
-        return String.valueOf((char) store.low());
+    private static String name(DiskId diskId) {
+        return String.valueOf((char) diskId.low());
     }
 }

@@ -72,7 +72,7 @@ class RingChangeWalksTest {
         List<WeightedDisk> capacities = cluster.target().nodes().stream()
                 .filter(node -> node.weight() > 0)
                 .map(node -> new WeightedDisk(
-                        node.disk().orElseThrow().store(),
+                        node.disk().orElseThrow().diskId(),
                         node.disk().orElseThrow().zone(),
                         node.weight()))
                 .toList();
@@ -84,24 +84,24 @@ class RingChangeWalksTest {
 
     /** Ends all faults, and lets the wanted nodes run until the change is complete. */
     private static void runToTheEnd(SimulatedCluster cluster) {
-        cluster.stores.values().forEach(store -> {
-            store.isUp = !store.isLost;
-            store.isInDoubt = false;
-            store.disk = DiskReport.Disk.OK;
-            store.hints = 0;
+        cluster.simulated.values().forEach(machine -> {
+            machine.isUp = !machine.isLost;
+            machine.isQuarantined = false;
+            machine.disk = DiskReport.Disk.OK;
+            machine.hints = 0;
         });
         RingChange next = new RingChange.Done();
         for (int round = 0; round < ROUNDS_MAX; round++) {
             cluster.runWantedNodes();
-            cluster.stores.values().forEach(store -> {
-                cluster.learn(store);
-                cluster.settle(store);
+            cluster.simulated.values().forEach(machine -> {
+                cluster.learn(machine);
+                cluster.settle(machine);
             });
-            cluster.stores.values().forEach(store -> {
+            cluster.simulated.values().forEach(machine -> {
                 for (int p = 0; p < cluster.partitions; p++) {
-                    cluster.fill(store, p);
+                    cluster.fill(machine, p);
                 }
-                cluster.report(store);
+                cluster.report(machine);
             });
             next = cluster.drive();
             if (next instanceof RingChange.Done) {

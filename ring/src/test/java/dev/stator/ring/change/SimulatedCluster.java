@@ -33,7 +33,7 @@ final class SimulatedCluster {
     final Limits limits;
     final int partitions;
     final SortedMap<String, SimulatedNode> nodes = new TreeMap<>(); // the disk that each running or stopped node has
-    final Map<DiskId, SimulatedNode> stores = new HashMap<>();
+    final Map<DiskId, SimulatedNode> simulated = new HashMap<>();
     final Map<String, Integer> wanted = new TreeMap<>(); // names and weights
     private final int zones;
     private final List<List<Placement>> history = new ArrayList<>(); // of each partition, by placement version
@@ -58,8 +58,8 @@ final class SimulatedCluster {
         for (int i = 0; i < Math.max(size, factor); i++) {
             String name = "n" + i;
             wanted.put(name, 100);
-            SimulatedNode store = start(name);
-            members.add(new Member(store.id, name, zone(name), 100, Member.State.ACTIVE, endpoint(name)));
+            SimulatedNode machine = start(name);
+            members.add(new Member(machine.id, name, zone(name), 100, Member.State.ACTIVE, endpoint(name)));
         }
         ring = PlacementPlanner.plan(PlanRequest.initial(
                         members.stream().map(WeightedDisk::of).toList(), factor, partitions))
@@ -68,14 +68,14 @@ final class SimulatedCluster {
     }
 
     private SimulatedNode start(String name) {
-        SimulatedNode store = new SimulatedNode(new DiskId(random.nextInt(3), ++made), partitions);
-        nodes.put(name, store);
-        stores.put(store.id, store);
-        return store;
+        SimulatedNode machine = new SimulatedNode(new DiskId(random.nextInt(3), ++made), partitions);
+        nodes.put(name, machine);
+        simulated.put(machine.id, machine);
+        return machine;
     }
 
-    private SimulatedNode store(DiskId id) {
-        return Optional.ofNullable(stores.get(id)).orElseThrow();
+    private SimulatedNode machine(DiskId id) {
+        return Optional.ofNullable(simulated.get(id)).orElseThrow();
     }
 
     private String zone(String name) {
@@ -120,10 +120,10 @@ final class SimulatedCluster {
      */
     void pass(boolean hasFaults) {
         List<SimulatedNode> living =
-                stores.values().stream().filter(store -> !store.isLost).toList();
-        for (SimulatedNode store : living) {
+                simulated.values().stream().filter(machine -> !machine.isLost).toList();
+        for (SimulatedNode machine : living) {
             for (int i = 0; i < 6; i++) {
-                act(store, random.nextInt(12));
+                act(machine, random.nextInt(12));
                 check();
             }
         }
@@ -136,26 +136,26 @@ final class SimulatedCluster {
         }
     }
 
-    private void act(SimulatedNode store, int event) {
+    private void act(SimulatedNode machine, int event) {
         switch (event) {
-            case 0, 1, 2 -> learn(store);
-            case 3, 4 -> settle(store);
+            case 0, 1, 2 -> learn(machine);
+            case 3, 4 -> settle(machine);
             case 5, 6 -> {
                 for (int p = random.nextInt(2); p < partitions; p += 1 + random.nextInt(2)) {
-                    fill(store, p);
+                    fill(machine, p);
                 }
             }
-            case 7 -> put(store, random.nextInt(partitions));
-            case 8, 9, 10 -> report(store);
-            default -> store.hints = random.nextInt(2);
+            case 7 -> put(machine, random.nextInt(partitions));
+            case 8, 9, 10 -> report(machine);
+            default -> machine.hints = random.nextInt(2);
         }
     }
 
-    private void injectFault(SimulatedNode store) {
+    private void injectFault(SimulatedNode machine) {
         switch (random.nextInt(9)) {
-            case 0, 1, 2 -> store.isUp = !store.isUp;
-            case 3 -> store.isInDoubt = !store.isInDoubt;
-            case 4 -> store.disk = random.nextBoolean() ? DiskReport.Disk.OK : DiskReport.Disk.FILLING;
+            case 0, 1, 2 -> machine.isUp = !machine.isUp;
+            case 3 -> machine.isQuarantined = !machine.isQuarantined;
+            case 4 -> machine.disk = random.nextBoolean() ? DiskReport.Disk.OK : DiskReport.Disk.FILLING;
             case 5 -> retarget();
             case 6 -> runWantedNodes();
             case 7 -> reports.clear(); // another driver takes over
@@ -164,42 +164,42 @@ final class SimulatedCluster {
                 if (random.nextBoolean()) {
                     wipe();
                 } else {
-                    force(store);
+                    force(machine);
                 }
             }
         }
     }
 
-    void learn(SimulatedNode store) {
-        if (store.isUp
-                && !ring.removed().contains(store.id)
-                && ring.member(store.id).isPresent()) {
-            store.learn(ring);
+    void learn(SimulatedNode machine) {
+        if (machine.isUp
+                && !ring.removed().contains(machine.id)
+                && ring.member(machine.id).isPresent()) {
+            machine.learn(ring);
         }
     }
 
-    void settle(SimulatedNode store) {
-        if (store.serves()) {
-            store.settled = store.ring;
+    void settle(SimulatedNode machine) {
+        if (machine.serves()) {
+            machine.settled = machine.ring;
         }
     }
 
-    void report(SimulatedNode store) {
-        if (store.isUp && !store.isLost) {
-            reports.put(store.id, store.report());
+    void report(SimulatedNode machine) {
+        if (machine.isUp && !machine.isLost) {
+            reports.put(machine.id, machine.report());
         } else {
-            reports.remove(store.id);
+            reports.remove(machine.id);
         }
     }
 
-    void fill(SimulatedNode store, int partition) {
-        if (!store.serves() || store.ring.isEmpty() || store.disk != DiskReport.Disk.OK) {
+    void fill(SimulatedNode machine, int partition) {
+        if (!machine.serves() || machine.ring.isEmpty() || machine.disk != DiskReport.Disk.OK) {
             return;
         }
-        RingState known = store.ring.get();
+        RingState known = machine.ring.get();
         Placement placement = known.placement(partition);
         if (placement.phase() != Placement.Phase.JOINT
-                || !placement.move().orElseThrow().to().equals(store.id)) {
+                || !placement.move().orElseThrow().to().equals(machine.id)) {
             return;
         }
         DiskId from = placement.move().orElseThrow().from();
@@ -209,7 +209,7 @@ final class SimulatedCluster {
         int needed = isRemoved ? Math.min(factor - limits.writeQuorum() + 1, sources.size()) : 1;
         long theirs = 0;
         for (DiskId source : sources) {
-            SimulatedNode other = store(source);
+            SimulatedNode other = machine(source);
             if (needed > 0
                     && other.serves()
                     && other.settled.isPresent()
@@ -220,7 +220,7 @@ final class SimulatedCluster {
             }
         }
         if (needed == 0) {
-            store.fill(partition, theirs);
+            machine.fill(partition, theirs);
         }
     }
 
@@ -236,11 +236,11 @@ final class SimulatedCluster {
         }
         Set<DiskId> wrote = new HashSet<>();
         for (DiskId owner : placement.writers()) {
-            SimulatedNode store = store(owner);
-            if (store.serves() && !view.removed().contains(owner) && random.nextInt(4) > 0) {
-                store.learn(view);
-                if (store.version(partition) == placement.version()) {
-                    store.writes[partition] |= 1L << write;
+            SimulatedNode machine = machine(owner);
+            if (machine.serves() && !view.removed().contains(owner) && random.nextInt(4) > 0) {
+                machine.learn(view);
+                if (machine.version(partition) == placement.version()) {
+                    machine.writes[partition] |= 1L << write;
                     wrote.add(owner);
                 }
             }
@@ -261,8 +261,8 @@ final class SimulatedCluster {
 
     private long allWrites(int partition) {
         long all = acknowledged[partition];
-        for (SimulatedNode store : stores.values()) {
-            all |= store.writes[partition];
+        for (SimulatedNode machine : simulated.values()) {
+            all |= machine.writes[partition];
         }
         return all;
     }
@@ -273,32 +273,33 @@ final class SimulatedCluster {
             int partition = p;
             int version = ring.placement(p).version();
             List<SimulatedNode> readers = ring.placement(p).readers().stream()
-                    .map(this::store)
-                    .filter(store -> store.serves() && store.version(partition) == version)
+                    .map(this::machine)
+                    .filter(machine -> machine.serves() && machine.version(partition) == version)
                     .toList();
-            long all =
-                    readers.stream().mapToLong(store -> store.writes[partition]).reduce(0, (a, b) -> a | b);
-            readers.forEach(store -> store.writes[partition] = all);
+            long all = readers.stream()
+                    .mapToLong(machine -> machine.writes[partition])
+                    .reduce(0, (a, b) -> a | b);
+            readers.forEach(machine -> machine.writes[partition] = all);
         }
     }
 
     /** Starts the pods of wanted nodes, and stops the pods of nodes that have left, whose disks are kept or deleted. */
     void runWantedNodes() {
         for (String name : wanted.keySet()) {
-            SimulatedNode store = nodes.get(name);
-            if (store != null && ring.removed().contains(store.id)) { // a person deletes its disk
-                store.isLost = true;
-                store.isUp = false;
+            SimulatedNode machine = nodes.get(name);
+            if (machine != null && ring.removed().contains(machine.id)) { // a person deletes its disk
+                machine.isLost = true;
+                machine.isUp = false;
             }
-            if (store == null || store.isLost) {
+            if (machine == null || machine.isLost) {
                 start(name);
             }
         }
         for (Member member : ring.members().values()) {
-            SimulatedNode store = store(member.id());
+            SimulatedNode machine = machine(member.id());
             if (member.state() == Member.State.LEFT && !wanted.containsKey(member.name()) && random.nextBoolean()) {
-                store.isLost = true;
-                nodes.remove(member.name(), store);
+                machine.isLost = true;
+                nodes.remove(member.name(), machine);
             }
         }
     }
@@ -315,9 +316,9 @@ final class SimulatedCluster {
     }
 
     /** Removes a store by force, at a time when every owner has every write. Its process goes on. */
-    private void force(SimulatedNode store) {
-        if (!isMissingSomewhere() && quorum() > 1 && ring.member(store.id).isPresent()) {
-            forced.add(store.id);
+    private void force(SimulatedNode machine) {
+        if (!isMissingSomewhere() && quorum() > 1 && ring.member(machine.id).isPresent()) {
+            forced.add(machine.id);
         }
     }
 
@@ -325,7 +326,7 @@ final class SimulatedCluster {
         for (int p = 0; p < partitions; p++) {
             Placement placement = ring.placement(p);
             for (DiskId owner : placement.writers()) {
-                SimulatedNode other = store(owner);
+                SimulatedNode other = machine(owner);
                 if (other.isLost
                         || forced.contains(owner)
                         || factor < 3
@@ -344,11 +345,11 @@ final class SimulatedCluster {
                 name,
                 weight,
                 Optional.ofNullable(nodes.get(name))
-                        .filter(store -> store.isUp && !store.isLost)
-                        .map(store -> new Target.Disk(store.id, zone(name), endpoint(name))))));
+                        .filter(machine -> machine.isUp && !machine.isLost)
+                        .map(machine -> new Target.Disk(machine.id, zone(name), endpoint(name))))));
         Set<DiskId> lost = new HashSet<>(); // disks of nodes that will not return
         for (Member member : ring.members().values()) {
-            if (store(member.id()).isLost && !wanted.containsKey(member.name())) {
+            if (machine(member.id()).isLost && !wanted.containsKey(member.name())) {
                 lost.add(member.id());
             }
         }
@@ -358,13 +359,13 @@ final class SimulatedCluster {
     /** Lets the driver take a step and record the ring. */
     RingChange drive() {
         Set<DiskId> silent = new HashSet<>();
-        stores.values().stream()
-                .filter(store -> !store.isUp && random.nextBoolean())
-                .forEach(store -> silent.add(store.id));
+        simulated.values().stream()
+                .filter(machine -> !machine.isUp && random.nextBoolean())
+                .forEach(machine -> silent.add(machine.id));
         RingChange next = RingChange.next(ring, target(), reports, silent, limits);
         told = next.toString();
         if (next instanceof RingChange.Publish publish) {
-            begun += StepChecks.check(ring, publish.ring(), limits, stores);
+            begun += StepChecks.check(ring, publish.ring(), limits, simulated);
             ring = publish.ring();
             for (int p = 0; p < partitions; p++) {
                 List<Placement> known = history.get(p);
@@ -383,8 +384,8 @@ final class SimulatedCluster {
         int quorum = quorum();
         for (int p = 0; p < partitions; p++) {
             int oldest = Integer.MAX_VALUE;
-            for (SimulatedNode store : stores.values()) {
-                oldest = store.isLost ? oldest : Math.min(oldest, Math.max(1, store.version(p)));
+            for (SimulatedNode machine : simulated.values()) {
+                oldest = machine.isLost ? oldest : Math.min(oldest, Math.max(1, machine.version(p)));
             }
             for (Placement placement :
                     history.get(p).subList(oldest - 1, history.get(p).size())) {
@@ -403,9 +404,9 @@ final class SimulatedCluster {
         long lackedByTwo = 0;
         long lackedByThree = 0;
         for (DiskId reader : placement.readers()) {
-            SimulatedNode store = store(reader);
-            if (!store.isLost && store.version(partition) <= placement.version()) {
-                long lacks = acknowledged[partition] & ~store.writes[partition];
+            SimulatedNode machine = machine(reader);
+            if (!machine.isLost && machine.version(partition) <= placement.version()) {
+                long lacks = acknowledged[partition] & ~machine.writes[partition];
                 lackedByThree |= lackedByTwo & lacks;
                 lackedByTwo |= lackedByOne & lacks;
                 lackedByOne |= lacks;

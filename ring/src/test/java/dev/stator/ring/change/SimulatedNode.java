@@ -23,7 +23,7 @@ final class SimulatedNode {
     Optional<RingState> settled = Optional.empty();
     boolean isUp = true;
     boolean isLost;
-    boolean isInDoubt;
+    boolean isQuarantined;
     DiskReport.Disk disk = DiskReport.Disk.OK;
     int hints;
 
@@ -35,7 +35,7 @@ final class SimulatedNode {
     }
 
     boolean serves() {
-        return isUp && !isLost && !isInDoubt;
+        return isUp && !isLost && !isQuarantined;
     }
 
     /** Returns the newest known placement version, 0 without a ring. */
@@ -92,7 +92,7 @@ final class SimulatedNode {
                 unfilled,
                 isLeaving && !isPlaced,
                 hints,
-                isInDoubt,
-                isInDoubt ? DiskReport.Disk.IN_DOUBT : disk);
+                isQuarantined,
+                isQuarantined ? DiskReport.Disk.IN_DOUBT : disk);
     }
 }

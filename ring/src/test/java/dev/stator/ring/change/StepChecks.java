@@ -15,7 +15,7 @@ final class StepChecks {
     private StepChecks() {}
 
     /** Returns the number of moves that begin. */
-    static int check(RingState before, RingState after, Limits limits, Map<DiskId, SimulatedNode> stores) {
+    static int check(RingState before, RingState after, Limits limits, Map<DiskId, SimulatedNode> simulated) {
         assertThat(after.epoch()).isEqualTo(before.epoch().next());
         assertThat(after.removed()).containsAll(before.removed());
         assertThat(after.members().keySet()).containsAll(before.members().keySet());
@@ -43,7 +43,8 @@ final class StepChecks {
                 case READ_NEW -> {
                     assertThat(old.phase()).isEqualTo(Placement.Phase.JOINT);
                     assertThat(now.move()).isEqualTo(old.move());
-                    SimulatedNode receiver = stores.get(now.move().orElseThrow().to());
+                    SimulatedNode receiver =
+                            simulated.get(now.move().orElseThrow().to());
                     assertThat(receiver == null || !receiver.hasFilled(p, old.version()))
                             .as("partition %d is read at a store without its data", p)
                             .isFalse();
@@ -58,9 +59,9 @@ final class StepChecks {
                 }
             }
         }
-        receivers.forEach(store -> assertThat(filling.get(store))
-                .as("partitions that move to " + store)
-                .isLessThanOrEqualTo(limits.maxConcurrentTransfers() + 2 * filled.getOrDefault(store, 0)));
+        receivers.forEach(diskId -> assertThat(filling.get(diskId))
+                .as("partitions that move to " + diskId)
+                .isLessThanOrEqualTo(limits.maxConcurrentTransfers() + 2 * filled.getOrDefault(diskId, 0)));
         return begun;
     }
 

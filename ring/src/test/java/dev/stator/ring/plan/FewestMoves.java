@@ -28,12 +28,12 @@ final class FewestMoves {
     private long solve(PlanRequest request, Rules rules) {
         int source = vertex();
         int sink = vertex();
-        Map<DiskId, Integer> stores = new HashMap<>();
+        Map<DiskId, Integer> disks = new HashMap<>();
         long musts = 0;
-        for (WeightedDisk store : request.stores()) {
+        for (WeightedDisk disk : request.disks()) {
             int vertex = vertex();
-            stores.put(store.store(), vertex);
-            double quota = rules.quota(store.store());
+            disks.put(disk.diskId(), vertex);
+            double quota = rules.quota(disk.diskId());
             int low = (int) Math.floor(quota + 1e-7);
             int high = (int) Math.ceil(quota - 1e-7);
             edge(vertex, sink, low, -MUST);
@@ -52,15 +52,15 @@ final class FewestMoves {
                 musts += rules.least(zone);
             }
             Map<String, Integer> hosts = new HashMap<>();
-            for (WeightedDisk store : request.stores()) {
-                int host = hosts.computeIfAbsent(rules.host(store.store()), any -> {
+            for (WeightedDisk disk : request.disks()) {
+                int host = hosts.computeIfAbsent(rules.host(disk.diskId()), any -> {
                     int vertex = vertex();
-                    edge(zones.getOrDefault(rules.zone(store.store()), -1), vertex, 1, 0);
+                    edge(zones.getOrDefault(rules.zone(disk.diskId()), -1), vertex, 1, 0);
                     return vertex;
                 });
                 boolean home =
-                        !request.present().isEmpty() && request.present().get(p).contains(store.store());
-                edge(host, stores.getOrDefault(store.store(), -1), 1, home ? 0 : 1);
+                        !request.present().isEmpty() && request.present().get(p).contains(disk.diskId());
+                edge(host, disks.getOrDefault(disk.diskId(), -1), 1, home ? 0 : 1);
             }
         }
         long flow = 0;

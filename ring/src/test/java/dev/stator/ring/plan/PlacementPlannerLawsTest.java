@@ -19,7 +19,7 @@ class PlacementPlannerLawsTest {
             RandomCluster cluster = new RandomCluster(seed, 4, 5, 8);
             List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
-                PlanRequest request = new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, present);
+                PlanRequest request = new PlanRequest(cluster.disks(), cluster.factor, cluster.partitions, present);
                 String story = "seed " + seed + " step " + step;
 
                 Plan plan = PlacementPlanner.plan(request);
@@ -42,7 +42,7 @@ class PlacementPlannerLawsTest {
             RandomCluster cluster = new RandomCluster(seed, 7, 10, 60);
             List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
-                PlanRequest request = new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, present);
+                PlanRequest request = new PlanRequest(cluster.disks(), cluster.factor, cluster.partitions, present);
 
                 Plan plan = PlacementPlanner.plan(request);
 
@@ -57,11 +57,10 @@ class PlacementPlannerLawsTest {
     void planningAgainChangesNothing() {
         for (long seed = 20_000; seed < 20_300; seed++) {
             RandomCluster cluster = new RandomCluster(seed, 5, 8, 20);
-            Plan plan =
-                    PlacementPlanner.plan(PlanRequest.initial(cluster.stores(), cluster.factor, cluster.partitions));
+            Plan plan = PlacementPlanner.plan(PlanRequest.initial(cluster.disks(), cluster.factor, cluster.partitions));
 
             Plan again = PlacementPlanner.plan(
-                    new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, plan.table()));
+                    new PlanRequest(cluster.disks(), cluster.factor, cluster.partitions, plan.table()));
 
             assertThat(again.table()).as("seed %d", seed).isEqualTo(plan.table());
             assertThat(again.moves()).as("seed %d", seed).isZero();
@@ -69,15 +68,15 @@ class PlacementPlannerLawsTest {
     }
 
     @Test
-    void theOrderInWhichStoresAreListedDoesNotMatter() {
+    void theOrderInWhichNodesAreListedDoesNotMatter() {
         for (long seed = 30_000; seed < 30_300; seed++) {
             RandomCluster cluster = new RandomCluster(seed, 5, 8, 20);
             List<List<DiskId>> present = cluster.anyTable();
-            List<WeightedDisk> shuffled = new ArrayList<>(cluster.stores());
+            List<WeightedDisk> shuffled = new ArrayList<>(cluster.disks());
             Collections.shuffle(shuffled, new Random(seed));
 
             Plan plan = PlacementPlanner.plan(
-                    new PlanRequest(cluster.stores(), cluster.factor, cluster.partitions, present));
+                    new PlanRequest(cluster.disks(), cluster.factor, cluster.partitions, present));
             Plan other = PlacementPlanner.plan(new PlanRequest(shuffled, cluster.factor, cluster.partitions, present));
 
             assertThat(other).as("seed %d", seed).isEqualTo(plan);

@@ -31,9 +31,9 @@ class PlacementPlannerSizeTest {
         Random random = new Random(4711);
         List<WeightedDisk> before = nodes(2);
         List<WeightedDisk> after = new ArrayList<>();
-        for (WeightedDisk store : before) {
+        for (WeightedDisk disk : before) {
             if (random.nextInt(3) > 0) {
-                after.add(new WeightedDisk(store.store(), "y" + random.nextInt(4), 1 + random.nextInt(10_000)));
+                after.add(new WeightedDisk(disk.diskId(), "y" + random.nextInt(4), 1 + random.nextInt(10_000)));
             }
         }
         Plan first = checked(PlanRequest.initial(before, 3, PARTITIONS));
@@ -81,7 +81,7 @@ class PlacementPlannerSizeTest {
 
     private static Plan checked(PlanRequest request) {
         Plan plan = PlacementPlanner.plan(request);
-        PlanChecks.check(request, plan, request.stores().size() + " nodes");
+        PlanChecks.check(request, plan, request.disks().size() + " nodes");
         return plan;
     }
 }

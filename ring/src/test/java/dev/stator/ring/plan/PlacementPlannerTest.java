@@ -108,9 +108,9 @@ class PlacementPlannerTest {
     void ownersAreOnDifferentHostsInOneZoneAndInMany(String nodes) {
         Plan plan = initial(3, 64, nodes.split(" "));
 
-        List<WeightedDisk> stores = nodes(nodes.split(" "));
+        List<WeightedDisk> disks = nodes(nodes.split(" "));
         assertThat(plan.table()).allSatisfy(owners -> assertThat(owners)
-                .extracting(owner -> stores.get((int) owner.low()).zone())
+                .extracting(owner -> disks.get((int) owner.low()).zone())
                 .doesNotHaveDuplicates());
     }
 
@@ -137,7 +137,7 @@ class PlacementPlannerTest {
         Plan plan = initial(3, 1024, "a:100", "a:400", "b:200", "b:300", "c:250", "c:250");
 
         assertThat(plan.shares()).allSatisfy(share -> {
-            assertThat(share.firstTarget()).isCloseTo(1024.0 * weight(share.store()) / 1500, within(1e-6));
+            assertThat(share.firstTarget()).isCloseTo(1024.0 * weight(share.diskId()) / 1500, within(1e-6));
             assertThat((double) share.firsts()).isBetween(share.firstTarget() - 1, share.firstTarget() + 1);
         });
     }
@@ -180,7 +180,7 @@ class PlacementPlannerTest {
         for (Plan.Share share : plan.shares()) {
             Set<DiskId> partners = new HashSet<>();
             plan.table().stream()
-                    .filter(owners -> owners.contains(share.store()))
+                    .filter(owners -> owners.contains(share.diskId()))
                     .forEach(partners::addAll);
             assertThat(partners).hasSizeGreaterThan(18); // of 21, with itself: all twenty of the other two zones
         }
@@ -218,7 +218,7 @@ class PlacementPlannerTest {
 
         PlanRequest request = PlanRequest.from(ring);
 
-        assertThat(request.stores()).extracting(WeightedDisk::store).containsExactly(B, C);
+        assertThat(request.disks()).extracting(WeightedDisk::diskId).containsExactly(B, C);
         assertThat(request.present()).containsExactly(List.of(C, B), List.of(D, B));
         assertThat(PlacementPlanner.plan(request).moves()).isEqualTo(1);
     }
@@ -243,8 +243,8 @@ class PlacementPlannerTest {
         assertThatThrownBy(() -> new WeightedDisk(A, "", 1)).isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static int weight(DiskId store) {
-        return new int[] {100, 400, 200, 300, 250, 250}[(int) store.low()];
+    private static int weight(DiskId disk) {
+        return new int[] {100, 400, 200, 300, 250, 250}[(int) disk.low()];
     }
 
     private static Plan initial(int factor, int partitions, String... nodes) {
@@ -259,14 +259,14 @@ class PlacementPlannerTest {
             checked(new PlanRequest(all.subList(1, all.size()), factor, partitions, plan.table()));
         }
         List<DiskId> firsts = new ArrayList<>();
-        all.subList(0, factor).forEach(store -> firsts.add(store.store()));
+        all.subList(0, factor).forEach(disk -> firsts.add(disk.diskId()));
         checked(new PlanRequest(all, factor, partitions, Collections.nCopies(partitions, firsts)));
         return plan;
     }
 
     private static Plan checked(PlanRequest request) {
         Plan plan = PlacementPlanner.plan(request);
-        PlanChecks.check(request, plan, request.stores() + " N=" + request.factor() + " Q=" + request.partitions());
+        PlanChecks.check(request, plan, request.disks() + " N=" + request.factor() + " Q=" + request.partitions());
         if (request.partitions() <= 128) {
             assertThat(plan.moves()).isEqualTo(FewestMoves.of(request));
         }

@@ -17,7 +17,7 @@ final class PlanChecks {
     static void check(PlanRequest request, Plan plan, String story) {
         Rules rules = new Rules(request);
         Map<DiskId, String> zones = new HashMap<>();
-        request.stores().forEach(store -> zones.put(store.store(), rules.zone(store.store())));
+        request.disks().forEach(disk -> zones.put(disk.diskId(), rules.zone(disk.diskId())));
         Map<DiskId, Integer> loads = new HashMap<>();
         Map<DiskId, Integer> firsts = new HashMap<>();
         int moves = 0;
@@ -51,16 +51,16 @@ final class PlanChecks {
         }
         Map<DiskId, Double> firstTargets = firstTargets(request, loads);
         for (Plan.Share share : plan.shares()) {
-            double quota = rules.quota(share.store());
-            int load = loads.getOrDefault(share.store(), 0);
-            int first = firsts.getOrDefault(share.store(), 0);
+            double quota = rules.quota(share.diskId());
+            int load = loads.getOrDefault(share.diskId(), 0);
+            int first = firsts.getOrDefault(share.diskId(), 0);
             if (Math.abs(load - quota) >= 1 - ROUNDING
                     || Math.abs(share.quota() - quota) > ROUNDING * (1 + quota)
                     || share.load() != load
                     || share.firsts() != first) {
                 throw new AssertionError(story + ": quota " + quota + ", holds " + load + ", reported " + share);
             }
-            double firstTarget = firstTargets.getOrDefault(share.store(), 0.0);
+            double firstTarget = firstTargets.getOrDefault(share.diskId(), 0.0);
             if (Math.abs(first - firstTarget) > 1 + ROUNDING) {
                 throw new AssertionError(story + ": first " + first + " times, not " + firstTarget + ", " + share);
             }
@@ -78,27 +78,27 @@ final class PlanChecks {
         Map<DiskId, Integer> present = new HashMap<>();
         request.present().forEach(owners -> owners.forEach(owner -> present.merge(owner, 1, Integer::sum)));
         int increases = 0;
-        for (WeightedDisk store : request.stores()) {
-            int low = (int) Math.floor(rules.quota(store.store()) + ROUNDING);
-            increases += Math.max(0, low - present.getOrDefault(store.store(), 0));
+        for (WeightedDisk disk : request.disks()) {
+            int low = (int) Math.floor(rules.quota(disk.diskId()) + ROUNDING);
+            increases += Math.max(0, low - present.getOrDefault(disk.diskId(), 0));
         }
         return increases;
     }
 
     /** Returns the share of Q by weight, limited by the replicas of a node. */
     private static Map<DiskId, Double> firstTargets(PlanRequest request, Map<DiskId, Integer> loads) {
-        List<WeightedDisk> byRoom = request.stores().stream()
+        List<WeightedDisk> byRoom = request.disks().stream()
                 .sorted(Comparator.comparingDouble(
-                        store -> (double) loads.getOrDefault(store.store(), 0) / store.weight()))
+                        disk -> (double) loads.getOrDefault(disk.diskId(), 0) / disk.weight()))
                 .toList();
         double left = request.partitions();
         double weights = byRoom.stream().mapToInt(WeightedDisk::weight).sum();
         Map<DiskId, Double> targets = new HashMap<>();
-        for (WeightedDisk store : byRoom) {
-            double target = Math.min(loads.getOrDefault(store.store(), 0), left * store.weight() / weights);
-            targets.put(store.store(), target);
+        for (WeightedDisk disk : byRoom) {
+            double target = Math.min(loads.getOrDefault(disk.diskId(), 0), left * disk.weight() / weights);
+            targets.put(disk.diskId(), target);
             left -= target;
-            weights -= store.weight();
+            weights -= disk.weight();
         }
         return targets;
     }

@@ -13,7 +13,7 @@ final class RandomCluster {
     private final int zonesMax;
     private final int hostsMax; // per zone; 0 where nodes have no host
     private final int weightMax;
-    private final List<WeightedDisk> stores = new ArrayList<>();
+    private final List<WeightedDisk> disks = new ArrayList<>();
     private int named;
 
     final int factor;
@@ -28,7 +28,7 @@ final class RandomCluster {
         weightMax = new int[] {1, 3, 100, 10_000}[random.nextInt(4)];
         int nodes = factor + random.nextInt(moreNodesMax + 1);
         for (int i = 0; i < nodes; i++) {
-            stores.add(join());
+            disks.add(join());
         }
     }
 
@@ -45,24 +45,24 @@ final class RandomCluster {
         return 1 + random.nextInt(weightMax);
     }
 
-    List<WeightedDisk> stores() {
-        return List.copyOf(stores);
+    List<WeightedDisk> disks() {
+        return List.copyOf(disks);
     }
 
     /** Makes one to {@code changesMax} changes. */
     void change(int changesMax) {
         for (int left = 1 + random.nextInt(changesMax); left > 0; left--) {
-            int i = random.nextInt(stores.size());
-            WeightedDisk store = stores.get(i);
+            int i = random.nextInt(disks.size());
+            WeightedDisk disk = disks.get(i);
             switch (random.nextInt(4)) {
-                case 0 -> stores.add(join());
+                case 0 -> disks.add(join());
                 case 1 -> {
-                    if (stores.size() > factor) {
-                        stores.remove(i);
+                    if (disks.size() > factor) {
+                        disks.remove(i);
                     }
                 }
-                case 2 -> stores.set(i, new WeightedDisk(store.store(), store.zone(), weight()));
-                default -> stores.set(i, new WeightedDisk(store.store(), zone(), store.weight()));
+                case 2 -> disks.set(i, new WeightedDisk(disk.diskId(), disk.zone(), weight()));
+                default -> disks.set(i, new WeightedDisk(disk.diskId(), zone(), disk.weight()));
             }
         }
     }
@@ -70,7 +70,7 @@ final class RandomCluster {
     /** Makes a table that breaks all rules and contains unknown stores. */
     List<List<DiskId>> anyTable() {
         List<DiskId> owners = new ArrayList<>();
-        stores.forEach(store -> owners.add(store.store()));
+        disks.forEach(disk -> owners.add(disk.diskId()));
         for (int i = 0; i < factor; i++) {
             owners.add(new DiskId(9, i));
         }

@@ -24,13 +24,13 @@ final class Rules {
     Rules(PlanRequest request) {
         partitions = request.partitions();
         boolean hasEnoughHosts =
-                request.stores().stream().map(WeightedDisk::zone).distinct().count() >= request.factor();
-        for (WeightedDisk store : request.stores()) {
-            String zone = hasEnoughHosts ? store.zone().replaceFirst("/.*", "") : store.zone();
-            zones.computeIfAbsent(zone, any -> new ArrayList<>()).add(store);
-            zoneOf.put(store.store(), zone);
+                request.disks().stream().map(WeightedDisk::zone).distinct().count() >= request.factor();
+        for (WeightedDisk disk : request.disks()) {
+            String zone = hasEnoughHosts ? disk.zone().replaceFirst("/.*", "") : disk.zone();
+            zones.computeIfAbsent(zone, any -> new ArrayList<>()).add(disk);
+            zoneOf.put(disk.diskId(), zone);
             hosts.put(
-                    store.store(), hasEnoughHosts ? store.zone() : store.store().toString());
+                    disk.diskId(), hasEnoughHosts ? disk.zone() : disk.diskId().toString());
         }
         int height = 1; // the most even spread of N: the lowest that holds N when zones are no higher than their hosts
         while (sumAt(height) < request.factor()) {
@@ -43,19 +43,19 @@ final class Rules {
         double level = bisect((double) request.factor() * partitions, at -> zones.entrySet().stream()
                 .mapToDouble(zone -> clamp(zone.getKey(), held(zone.getValue(), at)))
                 .sum());
-        zones.forEach((zone, stores) -> {
-            double own = bisect(clamp(zone, held(stores, level)), at -> held(stores, at));
-            Map<String, Integer> weights = weights(stores);
-            stores.forEach(store -> {
-                int weight = weights.getOrDefault(host(store.store()), 0);
-                quota.put(store.store(), Math.min(partitions, own * weight) * store.weight() / weight);
+        zones.forEach((zone, disks) -> {
+            double own = bisect(clamp(zone, held(disks, level)), at -> held(disks, at));
+            Map<String, Integer> weights = weights(disks);
+            disks.forEach(disk -> {
+                int weight = weights.getOrDefault(host(disk.diskId()), 0);
+                quota.put(disk.diskId(), Math.min(partitions, own * weight) * disk.weight() / weight);
             });
         });
     }
 
     private int sumAt(int height) {
         return zones.values().stream()
-                .mapToInt(stores -> Math.min(weights(stores).size(), height))
+                .mapToInt(disks -> Math.min(weights(disks).size(), height))
                 .sum();
     }
 
@@ -73,18 +73,18 @@ final class Rules {
         return high;
     }
 
-    private double held(List<WeightedDisk> stores, double level) {
+    private double held(List<WeightedDisk> disks, double level) {
         double held = 0;
-        for (int weight : weights(stores).values()) {
+        for (int weight : weights(disks).values()) {
             held += Math.min(partitions, level * weight);
         }
         return held;
     }
 
     /** Returns the weight of each host. */
-    private Map<String, Integer> weights(List<WeightedDisk> stores) {
+    private Map<String, Integer> weights(List<WeightedDisk> disks) {
         Map<String, Integer> weights = new HashMap<>();
-        stores.forEach(store -> weights.merge(host(store.store()), store.weight(), Integer::sum));
+        disks.forEach(disk -> weights.merge(host(disk.diskId()), disk.weight(), Integer::sum));
         return weights;
     }
 
@@ -93,12 +93,12 @@ final class Rules {
     }
 
     /** Returns the host of a store. A partition has one owner on it at most. */
-    String host(DiskId store) {
-        return hosts.getOrDefault(store, "?");
+    String host(DiskId disk) {
+        return hosts.getOrDefault(disk, "?");
     }
 
-    String zone(DiskId store) {
-        return zoneOf.getOrDefault(store, "?");
+    String zone(DiskId disk) {
+        return zoneOf.getOrDefault(disk, "?");
     }
 
     SortedSet<String> zones() {
@@ -115,7 +115,7 @@ final class Rules {
         return most.getOrDefault(zone, 0);
     }
 
-    double quota(DiskId store) {
-        return quota.getOrDefault(store, 0.0);
+    double quota(DiskId disk) {
+        return quota.getOrDefault(disk, 0.0);
     }
 }

@@ -17,7 +17,7 @@ final class GossipMutants {
                     .foundBy(1)
                     .in(
                             "message/MemberRecord",
-                            "Comparator.comparing(MemberRecord::life)\n"
+                            "Comparator.comparing(MemberRecord::generation)\n"
                                     + "            .thenComparingLong(MemberRecord::refutation)",
                             "Comparator.comparingLong(MemberRecord::refutation)"));
 

@@ -29,8 +29,8 @@ final class HandoffMutants {
                     .foundBy(22)
                     .in(
                             "coordinator/PutDecision",
-                            "count += set.contains(store) ? 0 : 1;",
-                            "count += set.contains(store) ? 0 : 2;"));
+                            "count += set.contains(diskId) ? 0 : 1;",
+                            "count += set.contains(diskId) ? 0 : 2;"));
 
     private HandoffMutants() {}
 }

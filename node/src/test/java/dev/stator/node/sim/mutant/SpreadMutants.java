@@ -8,7 +8,7 @@ import java.util.List;
 @SuppressWarnings("StringConcatToTextBlock") // spaces and line ends count
 final class SpreadMutants {
     private static final String SENT_TWICE =
-            "if (!isWrittenHere(store) && !decision.hasKept(store)) {\n                send(store, toSend);";
+            "if (!isWrittenHere(diskId) && !decision.hasKept(diskId)) {\n                send(diskId, toSend);";
 
     static final List<Mutant> ALL = List.of(
             breaking("§2: sent once the batch is applied", "send before the batch is applied")
@@ -35,16 +35,16 @@ final class SpreadMutants {
                     .in(
                             "coordinator/ReplicaWrites",
                             SENT_TWICE,
-                            "if (!isWrittenHere(store)) {\n                send(store, toSend);")
+                            "if (!isWrittenHere(diskId)) {\n                send(diskId, toSend);")
                     .in(
                             "coordinator/PutDecision",
                             "private final Set<DiskId> kept = new LinkedHashSet<>();",
                             "private final Set<DiskId> kept = new LinkedHashSet<>(); private int times;")
-                    .in("coordinator/PutDecision", "        kept.add(store);", "        kept.add(store); times++;")
+                    .in("coordinator/PutDecision", "        kept.add(diskId);", "        kept.add(diskId); times++;")
                     .in(
                             "coordinator/PutDecision",
-                            "kept.contains(store) ? 1 : 0;\n        }\n        return count;",
-                            "kept.contains(store) ? 1 : 0;\n        }\n        return Math.max(count, times);"),
+                            "kept.contains(diskId) ? 1 : 0;\n        }\n        return count;",
+                            "kept.contains(diskId) ? 1 : 0;\n        }\n        return Math.max(count, times);"),
             breaking("rule 9: W of them", "acknowledged with W-1")
                     .foundBy(1)
                     .in(
