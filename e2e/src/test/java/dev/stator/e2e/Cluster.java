@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.InProcessCommand;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
+import dev.stator.client.Patience;
 import dev.stator.client.StatorClient;
 import dev.stator.e2e.large.AdminPage;
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** A local cluster that {@code stator up} starts and that stops with the test. */
@@ -39,6 +42,7 @@ final class Cluster implements AutoCloseable {
 
     private final Shell shell;
     private final Path data;
+    private final List<PortBlock> ports = new ArrayList<>();
 
     private Cluster(Shell shell, Path data) {
         this.shell = shell;
@@ -100,7 +104,7 @@ final class Cluster implements AutoCloseable {
             }
             arguments.addAll(List.of("-f", file.toString()));
         }
-        Cluster cluster = new Cluster(shell, data);
+        Cluster cluster = new Cluster(shell, data).withReservedPorts("cart");
         Shell.Result result = command.apply(arguments);
         if (result.exit() != 0) {
             cluster.close();
@@ -112,6 +116,14 @@ final class Cluster implements AutoCloseable {
     /** Returns the cluster in this directory, which a test starts by a command of its own. */
     static Cluster in(Shell shell, String data) {
         return new Cluster(shell, shell.directory().resolve(data));
+    }
+
+    /** Gives a store of this name ports that no other test takes. A store that has run before keeps its ports. */
+    Cluster withReservedPorts(String store) {
+        if (!Files.exists(data)) {
+            ports.add(PortBlock.reserveFor(store, data));
+        }
+        return this;
     }
 
     /** Returns where {@code up} keeps the cluster of this directory. The directory may hold an older cluster. */
@@ -136,14 +148,28 @@ final class Cluster implements AutoCloseable {
         return Files.readString(data.resolve("logs").resolve(node.name() + ".log"));
     }
 
-    /** Returns the sum over all labels; 0 if the node has no such metric. */
+    /** Returns the sum over all labels, which is 0 without any. Fails if the node does not know the name. */
     double metric(int index, String name) {
-        return admin(node(index), "/metrics")
-                .orElseThrow()
+        List<String> lines = answer(index, "/metrics")
                 .lines()
-                .filter(line -> line.matches(name + "(\\{.*})? .*"))
+                .filter(line -> line.startsWith(name + " ")
+                        || line.startsWith(name + "{")
+                        || line.startsWith("# TYPE " + name + " "))
+                .toList();
+        if (lines.isEmpty()) {
+            throw new AssertionError(node(index).name() + " has no metric " + name);
+        }
+        return lines.stream()
+                .filter(line -> !line.startsWith("#"))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
+    }
+
+    /** Asks a node's admin port until it answers. */
+    private String answer(int index, String path) {
+        return Eventually.await(path + " of node " + index)
+                .until(() -> admin(node(index), path), Optional::isPresent)
+                .orElseThrow();
     }
 
     /** Returns what a node's admin port answers; empty if the node does not answer, or not with 200. */
@@ -211,6 +237,21 @@ final class Cluster implements AutoCloseable {
         return StatorClient.open(config(List.of(node)).withoutRing());
     }
 
+    /** Returns a client that repeats a request until the store serves it, so that a busy machine fails none. */
+    StatorClient patientClient() {
+        return StatorClient.open(patient(config(nodes())));
+    }
+
+    /** Returns a {@link #patientClient} that asks only this node. */
+    StatorClient patientClientOf(Node node) {
+        return StatorClient.open(patient(config(List.of(node)).withoutRing()));
+    }
+
+    private static ClientConfig patient(ClientConfig config) {
+        return config.withTimeout(ClientConfig.TIMEOUT_MAX)
+                .withPatience(new Patience(Duration.ofSeconds(Eventually.GUARD_SECONDS), System.out::println));
+    }
+
     private ClientConfig config(List<Node> nodes) {
         try {
             List<Address> addresses =
@@ -229,7 +270,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private void awaitReturn(Node before, int index) {
-        Eventually.within(60, "the restart of " + before.name())
+        Eventually.await("the restart of " + before.name())
                 .until(() -> node(index).pid() != before.pid() && isReady(index));
     }
 
@@ -265,35 +306,51 @@ final class Cluster implements AutoCloseable {
         return bytes;
     }
 
-    /** Waits until the command reports that all nodes are up, no hints are left, and all owners hold equal copies. */
+    /** Waits until all nodes are up, no hints are left, and all owners hold equal copies. */
+    void awaitFullReplication() {
+        awaitFullReplication(Eventually.GUARD_SECONDS);
+    }
+
     void awaitFullReplication(long secondsMax) {
         Eventually.within(secondsMax, "delivery of all hints, and equal copies")
                 .pollInterval(Duration.ofMillis(500))
-                .until(() -> isIdle()
-                        && JSON.readTree(stator("status", "--json").orFail().out())
-                                .path("fullyReplicated")
-                                .asBoolean());
+                .until(this::isFullyReplicated);
     }
 
     /** Waits until all nodes report this state of the first link. */
     void awaitLink(String state) {
         for (Node node : nodes()) {
-            Eventually.within(120, "the link of " + node.name() + " to be " + state)
+            Eventually.await("the link of " + node.name() + " to be " + state)
                     .until(
                             () -> statusIfThere(node).at("/links/0"),
                             link -> link.path("state").asText().equals(state));
         }
     }
 
-    /** Returns whether no node has anything to deliver or to compare. Much cheaper than the command. */
-    private boolean isIdle() throws IOException {
+    /** Judges as {@code stator status} does, without the start of a JVM. */
+    private boolean isFullyReplicated() throws IOException {
+        Set<Long> epochs = new HashSet<>();
         for (Node node : nodes()) {
             JsonNode status = statusIfThere(node);
-            if (status.path("hintsTotal").asInt(1) + status.path("treePairsDue").asInt(1) > 0) {
+            if (!status.path("ready").asBoolean()
+                    || status.has("inDoubt")
+                    || status.path("unfilled").asInt() > 0
+                    || status.path("hintsTotal").asInt(1) > 0
+                    || status.path("treePairsDue").asInt(1) > 0
+                    || replacesADisk(status)) {
                 return false;
             }
+            epochs.add(status.path("epoch").asLong());
         }
-        return true;
+        return epochs.size() == 1;
+    }
+
+    private static boolean replacesADisk(JsonNode status) {
+        return status.path("members")
+                .valueStream()
+                .anyMatch(member -> member.path("name").equals(status.path("name"))
+                        && !member.path("storeId").equals(status.path("storeId"))
+                        && member.path("actualShare").asDouble() > 0);
     }
 
     /** Returns what {@code stator status} prints for each node, in the order of the nodes. */
@@ -303,7 +360,7 @@ final class Cluster implements AutoCloseable {
 
     /** Returns what a node reports about itself and the other nodes. */
     JsonNode statusOf(int index) throws IOException {
-        return JSON.readTree(admin(node(index), "/status").orElseThrow());
+        return JSON.readTree(answer(index, "/status"));
     }
 
     private static JsonNode statusIfThere(Node node) throws IOException {
@@ -325,5 +382,6 @@ final class Cluster implements AutoCloseable {
         for (Node node : Files.exists(data.resolve("cluster.json")) ? nodes() : List.<Node>of()) {
             ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly);
         }
+        ports.forEach(PortBlock::close);
     }
 }

@@ -4,6 +4,7 @@ import dev.stator.client.BlockingClient;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,19 +16,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Several {@link ChaosUser users} with a thread each, and the histories of all their keys. */
 final class Crowd implements AutoCloseable {
     private static final int USERS = 6;
     private static final int OWN_KEYS = 25;
     private static final int SHARED_KEYS = 8;
-    private static final int PATIENCE_SECONDS = 120;
+
+    /** The pause between two operations of a user. Without it, the users take all processors of a small machine. */
+    private static final int PAUSE_MILLIS = 30;
+
+    private static final int BURST_OPERATIONS = 200;
 
     private final BlockingClient client;
     private final Map<String, KeyHistory> histories = new TreeMap<>();
     private final List<ChaosUser> users = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(USERS);
     private final List<Future<?>> running = new ArrayList<>();
+    private final AtomicLong withoutPause = new AtomicLong(); // operations
     private volatile boolean isOver;
 
     Crowd(StatorClient client, SplittableRandom random) {
@@ -56,15 +63,36 @@ final class Crowd implements AutoCloseable {
 
     /** Starts all users. They read and write until {@link #stop}. */
     void start(Tally tally) {
+        start(tally, 0);
+    }
+
+    /** Starts all users as {@link #start} does, but they never pause. */
+    void startAtFullPace(Tally tally) {
+        start(tally, Long.MAX_VALUE);
+    }
+
+    private void start(Tally tally, long operationsWithoutPause) {
         isOver = false;
+        withoutPause.set(operationsWithoutPause);
         for (ChaosUser user : users) {
             running.add(threads.submit(() -> {
                 while (!isOver) {
                     user.step(client, tally);
+                    if (withoutPause.decrementAndGet() < 0) {
+                        Thread.sleep(PAUSE_MILLIS);
+                    }
                 }
                 return null;
             }));
         }
+    }
+
+    /** Lets the running users go without pauses for a while. Returns early in it, so that a fault meets requests. */
+    void beginBurst() {
+        withoutPause.set(BURST_OPERATIONS);
+        Eventually.await("the first operations of a burst")
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> withoutPause.get() < BURST_OPERATIONS - 2 * USERS);
     }
 
     void stop() throws InterruptedException, ExecutionException, TimeoutException {
@@ -87,7 +115,7 @@ final class Crowd implements AutoCloseable {
 
     private void awaitAll() throws InterruptedException, ExecutionException, TimeoutException {
         for (Future<?> one : running) {
-            one.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            one.get(Eventually.GUARD_SECONDS, TimeUnit.SECONDS);
         }
         running.clear();
     }
@@ -107,7 +135,7 @@ final class Crowd implements AutoCloseable {
         Map<String, StatorClient> clients = new TreeMap<>();
         try {
             for (Cluster.Node node : cluster.nodes()) {
-                clients.put(node.name(), cluster.clientOf(node));
+                clients.put(node.name(), cluster.patientClientOf(node));
             }
             return atLast(clients);
         } finally {

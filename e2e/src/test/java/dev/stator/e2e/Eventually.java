@@ -7,15 +7,26 @@ import org.awaitility.core.ConditionFactory;
 
 /** Repeats a request until its answer has the expected type. This is for slow machines, not for wrong answers. */
 final class Eventually {
+    /** Ends a test that hangs. No wait is shorter, since a busy machine may take many times as long as an idle one. */
+    static final int GUARD_SECONDS = 300;
+
     private Eventually() {}
 
     /** @return the first answer of this type */
     static <T> T of(String what, Callable<T> asked, Class<? extends T> wanted) {
-        return within(90, what).pollInterval(Duration.ofMillis(50)).until(asked, wanted::isInstance);
+        return await(what).until(asked, wanted::isInstance);
     }
 
-    /** Begins to wait for a condition, which is checked ten times a second unless the caller says otherwise. */
+    /** Begins to wait for a condition, which is checked at once and then five times a second. */
+    static ConditionFactory await(String what) {
+        return within(GUARD_SECONDS, what);
+    }
+
+    /** Begins to wait for a condition that may take longer than the usual guard. */
     static ConditionFactory within(long seconds, String what) {
-        return Awaitility.await(what).atMost(Duration.ofSeconds(seconds));
+        return Awaitility.await(what)
+                .atMost(Duration.ofSeconds(Math.max(seconds, GUARD_SECONDS)))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(200));
     }
 }

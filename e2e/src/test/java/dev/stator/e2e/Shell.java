@@ -64,11 +64,12 @@ public final class Shell {
         List<String> command = new ArrayList<>();
         command.add("./stator");
         command.addAll(List.of(arguments));
-        return run(command, 120);
+        return run(command, Eventually.GUARD_SECONDS);
     }
 
+    /** Runs a script. It may take so many seconds, or as long as the usual guard against hangs if that is longer. */
     Result bash(String script, int seconds) {
-        return run(List.of("bash", "-c", script), seconds);
+        return run(List.of("bash", "-c", script), Math.max(seconds, Eventually.GUARD_SECONDS));
     }
 
     public Result run(List<String> command, int seconds) {

@@ -52,7 +52,7 @@ class SlowNodeIT {
 
             wires.slow(SLOW_NODE, SLOW_MILLIS);
             long begun = System.nanoTime();
-            crowd.start(unnoticed);
+            crowd.startAtFullPace(unnoticed);
             Eventually.within(60, "all other nodes report the node as slow")
                     .pollInterval(Duration.ofMillis(300))
                     .until(() -> reportedStates(cluster).equals(List.of("slow and alive")));
@@ -99,7 +99,7 @@ class SlowNodeIT {
     }
 
     private static void work(Crowd crowd, Tally tally) throws Exception {
-        crowd.start(tally);
+        crowd.startAtFullPace(tally);
         Eventually.within(60, OPERATIONS + " operations")
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> tally.operations() >= OPERATIONS);

@@ -68,6 +68,16 @@ final class Tally {
         return operations;
     }
 
+    synchronized long successes() {
+        return operations - refused - unknown - failedReads;
+    }
+
+    /** Waits until so many more operations have succeeded. */
+    void awaitSuccesses(int more) {
+        long wanted = successes() + more;
+        Eventually.await(more + " more operations that succeed").until(() -> successes() >= wanted);
+    }
+
     /** Returns how many of a thousand operations did not succeed. */
     synchronized double failedPerThousand() {
         return operations == 0 ? 0 : 1000.0 * (refused + unknown + failedReads) / operations;
