@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Sums up what the nodes of a cluster report about each other's liveness, connections and pace. Pure. */
 final class PeerViews {
-    private final Map<String, Map<String, Integer>> wordsByMember = new TreeMap<>(); // by storeId, and by name
+    private final Map<String, Map<String, Integer>> wordsByMember = new TreeMap<>(); // by disk ID, and by name
 
     /** @param status the {@code /status} of one node */
     void add(JsonNode status) {
@@ -46,7 +46,7 @@ final class PeerViews {
      * Returns one word where all nodes agree, such as "alive" or "dead", else a count for each: "alive to 1, suspect to
      * 2". Returns "-" when no other node has answered.
      *
-     * @param member the storeId, or the name of a node that does not say it
+     * @param member the disk ID, or the name of a node that does not say it
      */
     String of(String member) {
         Map<String, Integer> words = wordsByMember.getOrDefault(member, Map.of());

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Checks, as the last step of a start, that the store answers a read. A store with a node in doubt passes without an
- * answer: the start has reported the doubt, and a decision about it needs running nodes.
+ * Checks, as the last step of a start, that the store answers a read. A store with a quarantined node passes without an
+ * answer: the start has reported the quarantine, and a decision about it needs running nodes.
  */
 final class ServingCheck {
     /** On a busy machine the first reads can be late, and a start that fails stops all nodes. */

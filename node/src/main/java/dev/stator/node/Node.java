@@ -362,7 +362,7 @@ final class Node {
         return sampled == 0 ? 0 : bytes / sampled;
     }
 
-    /** The advice for a store in doubt, which depends on the other members that it can reach. */
+    /** The advice for a quarantined node, which depends on the other members that it can reach. */
     private String advice(Optional<ClusterView> view) {
         Set<DiskId> heard = new HashSet<>();
         for (MemberSeen member : kernel.members()) {

@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Records in the data directory that an administrator accepts the lost writes of a store in doubt, for the next start.
+ * Records in the data directory that an administrator accepts the lost writes of a quarantined node, for the next
+ * start.
  */
 final class RollbackAcceptance implements RollbackControl {
     private final DataDirectory directory;
@@ -37,7 +38,7 @@ final class RollbackAcceptance implements RollbackControl {
         if (!diskId.equals(directory.diskId())) {
             return new Acceptance.Refused("this node has disk ID " + directory.diskId());
         }
-        if (!isQuarantined.getAsBoolean()) { // otherwise the acceptance would apply to a later doubt
+        if (!isQuarantined.getAsBoolean()) { // otherwise the acceptance would apply to a later quarantine
             return new Acceptance.Refused("this node is not quarantined");
         }
         try {

@@ -1,4 +1,4 @@
-/** Assembles a node from its configuration, rooms and adapters, and starts and stops it. */
+/** Assembles a node from its configuration, protocols and adapters, and starts and stops it. */
 @NullMarked
 package dev.stator.node;
 

@@ -63,7 +63,7 @@ public record Placement(int version, Phase phase, List<DiskId> owners, Optional<
         return phase == Phase.READ_NEW ? newOwners() : owners;
     }
 
-    /** Returns all stores that must get a write: the owners, and the joining owner of a move. */
+    /** Returns all nodes that must get a write: the owners, and the joining owner of a move. */
     public List<DiskId> writers() {
         if (move.isEmpty()) {
             return owners;

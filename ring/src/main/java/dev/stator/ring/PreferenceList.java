@@ -3,15 +3,15 @@ package dev.stator.ring;
 import java.util.List;
 
 /**
- * The stores to ask for one partition, in order (Dynamo §4.3): first its owners, as {@link Placement#readers()} lists
+ * The nodes to ask for one partition, in order (Dynamo §4.3): first its owners, as {@link Placement#readers()} lists
  * them, then the fallbacks, which can replace an owner that is down.
  *
- * <p>A walk along the ring finds the fallbacks: the owners of the next partition, then of the one after, each store
+ * <p>A walk along the ring finds the fallbacks: the owners of the next partition, then of the one after, each node
  * once. So every partition has its own fallbacks, and a dead node's writes spread over all others. Active members that
- * own nothing yet come next, LEAVING ones last, since their data moves away (PROTOCOL §3). Stores that have LEFT or are
+ * own nothing yet come next, LEAVING ones last, since their data moves away (PROTOCOL §3). Nodes that have LEFT or are
  * removed are never fallbacks; as owners they stay until a move has replaced them.
  *
- * <p>The list does not know which stores are alive: the caller skips dead ones. The joining owner of a move is a
+ * <p>The list does not know which nodes are alive: the caller skips dead ones. The joining owner of a move is a
  * fallback, since it may keep a hint. It never coordinates (PROTOCOL rule 8), which the caller must ensure.
  *
  * <p>Immutable, and cheap enough to be made for each request. The walk goes only as far as the caller iterates.

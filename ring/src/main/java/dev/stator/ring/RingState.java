@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * the command for a local cluster; nodes pull them from each other. Immutable.
  *
  * <p>{@code clusterId} names the data: a node refuses a ring of another cluster at any epoch. {@code removed} are the
- * stores that may never come back (PROTOCOL §3). Names are unique among the members that neither LEFT nor are removed:
- * a node whose disk was lost runs on a new store under its old name, while the lost one is still an owner.
+ * disks that may never come back (PROTOCOL §3). Names are unique among the members that neither LEFT nor are removed:
+ * a node whose disk was lost runs on a new disk under its old name, while the lost one is still an owner.
  */
 public final class RingState {
     private final String clusterId;
@@ -120,7 +120,7 @@ public final class RingState {
         return placements.get(partition);
     }
 
-    /** Returns the other stores that own or join a partition which this store owns or joins. */
+    /** Returns the other members that own or join a partition which this one owns or joins. */
     public Set<DiskId> neighboursOf(DiskId diskId) {
         Set<DiskId> neighbours = new TreeSet<>();
         for (Placement placement : placements) {

@@ -64,7 +64,7 @@ final class RingWalk {
         return new Fallbacks(partition, owners);
     }
 
-    /** One walk. A bit is set for each store that the walk has not returned yet. */
+    /** One walk. A bit is set for each node that the walk has not returned yet. */
     private final class Fallbacks implements Iterator<DiskId> {
         private final BitSet unmet = (BitSet) active.clone();
         private final BitSet unmetLeaving = (BitSet) leaving.clone();

@@ -37,7 +37,7 @@ record ChangePreview(List<String> joining, List<String> leaving, int moves, int 
                 joining.add(slot.name());
             }
             members.add(Member.joining(
-                    known == null ? new DiskId(-1, joining.size()) : known.id(), // a new node has no store yet
+                    known == null ? new DiskId(-1, joining.size()) : known.id(), // a new node has no disk ID yet
                     slot.name(),
                     slot.name(),
                     slot.capacityWeight(),

@@ -192,7 +192,7 @@ public final class LocalCluster {
         nodes.awaitEach("become ready", this::isReadyOrQuarantined);
     }
 
-    /** A node in doubt waits for a person's decision, which needs the other nodes and the supervisor. */
+    /** A quarantined node waits for a person's decision, which needs the other nodes and the supervisor. */
     private boolean isReadyOrQuarantined(String node) {
         String admin = nodes.identity().portsOf(node).adminUrl();
         if (NodeAdmin.isReady(admin)) {

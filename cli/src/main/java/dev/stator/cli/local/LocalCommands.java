@@ -80,7 +80,7 @@ public final class LocalCommands {
         return ChangeState.parse(asked(directory, new Control.Request("change", "", false)));
     }
 
-    /** Lets a stopped node that is in doubt serve its data at its next start. */
+    /** Lets a stopped node that is quarantined serve its data at its next start. */
     public static void acceptRollback(ClusterDirectory directory, String name) throws Failure {
         ClusterFile cluster = ClusterFile.read(directory);
         ClusterFile.Node node = cluster.nodes().stream()

@@ -35,7 +35,7 @@ import java.util.Set;
  * Kubernetes; both ask {@link RingChange}. One step:
  *
  * <ol>
- *   <li>Each running node reports its storeId and its progress.
+ *   <li>Each running node reports its disk ID and its progress.
  *   <li>{@link RingChange} decides the next ring, which is recorded in the cluster's directory.
  *   <li>Each node with an older ring gets the recorded one.
  * </ol>

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The node's budget and {@link PassPace} say when the next page is read. The pass also waits for {@link
  *       Tombstones}, so that it leaves no garbage to the next pass.
  *   <li>It notes its place after each {@value #UNNOTED_BYTES_MAX} bytes, and goes on there after a restart. So a shard
- *       with less data writes nothing. Nor does a node in doubt, which gets no view.
+ *       with less data writes nothing. Nor does a quarantined node, which gets no view.
  *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner or
  *       the disk fills up.
  * </ol>

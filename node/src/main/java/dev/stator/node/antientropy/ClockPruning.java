@@ -64,7 +64,7 @@ final class ClockPruning {
 
     void check(Key key, StoredRecord record) {
         ClusterView now = view;
-        boolean isLinked = context.linked().linkSet() != 0; // another store may hold a version of any actor
+        boolean isLinked = context.linked().linkSet() != 0; // a linked store may hold a version of any actor
         if (now == null || isLinked || record.state().known().entries().size() <= entriesMax) {
             return;
         }

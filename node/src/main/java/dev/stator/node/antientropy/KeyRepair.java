@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  *   <li>If the peer's state says more, the own replica merges it.
  *   <li>If the merge says more than the peer's state, the peer gets the whole merge.
  *   <li>The repair is done when both owners hold what they lacked durably.
- *   <li>If the owners are equal and the own tombstones are old, they leave the hash tree: {@link OldTombstoneMark}.
+ *   <li>If the owners are equal and the own tombstones are old, they leave the Merkle tree: {@link OldTombstoneMark}.
  * </ol>
  *
  * Damaged states are neither merged nor sent.

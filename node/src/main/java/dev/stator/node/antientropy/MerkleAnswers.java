@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers other owners' questions about hash trees from applied records, if both nodes have the same placement and
+ * Answers other owners' questions about Merkle trees from applied records, if both nodes have the same placement and
  * reads ask this one (PROTOCOL §5). Unreadable data is refused. One loop.
  */
 final class MerkleAnswers {

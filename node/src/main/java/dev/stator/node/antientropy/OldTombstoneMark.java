@@ -7,7 +7,7 @@ import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 
 /**
- * Takes old tombstones out of the hash tree (PROTOCOL rule 14). An owner does so wherever it meets them, since equal
+ * Takes old tombstones out of the Merkle tree (PROTOCOL rule 14). An owner does so wherever it meets them, since equal
  * owners differ until all have, and their passes are not in step. The mark proves nothing for a purge. Owners in linked
  * stores mark together instead (rule 28).
  */

@@ -15,7 +15,7 @@ import dev.stator.ring.Placement;
 enum PurgeDecision {
     /** The record has a value that has not expired long ago, or a young tombstone. */
     KEEP,
-    /** The tombstones are old. The record leaves the hash tree, here as on all owners. */
+    /** The tombstones are old. The record leaves the Merkle tree, here as on all owners. */
     LEAVE_TREE,
     /** The owners must agree on the tombstones, for the first time or after a change of placement. */
     AGREE,

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Keys that lie close together are checked by a scan, and the others are read a few at a time.
  *   <li>An unreadable record counts as an objection. So does a key that a slow disk has not given within {@value
  *       #READ_MILLIS} ms, since a late answer would be of no use for any key.
- *   <li>Without links, the same old tombstones leave the hash tree here too, as they have at the asking owner.
+ *   <li>Without links, the same old tombstones leave the Merkle tree here too, as they have at the asking owner.
  *   <li>The answer names the sweep number after all checks, and waits until the records are synced: the other owner
  *       drops its record for it, and a power cut must not bring older data back here.
  * </ol>
@@ -68,7 +68,7 @@ final class TombstoneAnswer {
         }
     }
 
-    /** A store that the other owner does not ask may have a value. */
+    /** A node that the other owner does not ask may have a value. */
     private boolean hasOtherLinks() {
         return question.linkSet() != context.linked().linkSet();
     }

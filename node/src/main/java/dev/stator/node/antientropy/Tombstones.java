@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * all records:
  *
  * <ol>
- *   <li>Old tombstones are marked, and leave the hash tree with that write.
+ *   <li>Old tombstones are marked, and leave the Merkle tree with that write.
  *   <li>All other owners are asked whether they hold the same old tombstones, or lack the key. If they say so twice,
  *       {@value #QUIET_MILLIS} ms apart, so that no earlier message is still on its way, the largest sweep number among
  *       the owners is noted beside the record. So the proof needs no memory that a restart could lose.

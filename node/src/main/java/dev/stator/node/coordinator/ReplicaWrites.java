@@ -217,7 +217,7 @@ final class ReplicaWrites {
         return here == context.hints.records();
     }
 
-    /** Has this node written the state as the owner {@code store}? */
+    /** Has this node written the state as the owner {@code diskId}? */
     private boolean isWrittenHere(DiskId diskId) {
         return here == context.records && diskId.equals(context.self());
     }

@@ -132,7 +132,7 @@ public final class Handoff {
 
     private void tick() {
         book.publish();
-        if (awake.add(book.tick()) && view != null) { // a node in doubt sees no ring, and keeps its hints
+        if (awake.add(book.tick()) && view != null) { // a quarantined node sees no ring, and keeps its hints
             expiry.pass();
         }
         resume();

@@ -223,7 +223,7 @@ public final class HintBook {
         return isCounted && !isSealed && bytes < bytesMax;
     }
 
-    /** Have the hints of an earlier life been counted? */
+    /** Have the hints of an earlier generation been counted? */
     public boolean isCounted() {
         return isCounted;
     }
@@ -249,7 +249,7 @@ public final class HintBook {
         drain.adopt(sweep);
     }
 
-    /** The largest sweep number that is drained here; 0 until the hints of an earlier life are counted. */
+    /** The largest sweep number that is drained here; 0 until the hints of an earlier generation are counted. */
     long drained() {
         return isCounted ? drain.drained(clock.monotonic()) : 0;
     }

@@ -214,7 +214,7 @@ final class AdminPages implements Resources {
         return transfers;
     }
 
-    /** The members of the ring, with their lives as gossip reports them. */
+    /** The members of the ring, with their generations as gossip reports them. */
     private static List<Map<String, Object>> members(NodeStatus now) {
         List<Map<String, Object>> members =
                 now.view().map(RingResource::members).orElse(List.of());

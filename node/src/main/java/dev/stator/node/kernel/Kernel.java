@@ -244,7 +244,8 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
                 on(seats.get(0), () -> ringKeeper.pullIfNewer(from, reply));
             }
             int index = reply.id().shard();
-            if (isTrusted(from, message) && index < seats.size()) { // otherwise of an earlier life with more shards
+            if (isTrusted(from, message)
+                    && index < seats.size()) { // otherwise of an earlier generation with more shards
                 ShardOnLoop seat = seats.get(index);
                 handOver(seat, () -> seat.shard().receive(from, reply));
             }
@@ -261,7 +262,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     }
 
     /**
-     * May messages about data be exchanged with that node (PROTOCOL rule 20)? Not while this node is in doubt, nor
+     * May messages about data be exchanged with that node (PROTOCOL rule 20)? Not while this node is quarantined, nor
      * before the other one has compared what it remembers of this one.
      */
     private boolean isTrusted(DiskId diskId) {
@@ -288,7 +289,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         return peerStatus.rollbackGuard().isQuarantined();
     }
 
-    /** Why this node is in doubt, if it is (PROTOCOL rule 20). Any thread. */
+    /** Why this node is quarantined, if it is (PROTOCOL rule 20). Any thread. */
     public Optional<String> quarantine() {
         return peerStatus.rollbackGuard().reason();
     }

@@ -12,7 +12,7 @@ import dev.stator.node.record.Records;
 import dev.stator.ring.Key;
 import java.util.function.Consumer;
 
-/** The rooms of a shard, as its links use them. */
+/** The parts of a shard, as its links use them. */
 record LinkedShard(Records records, HintBook hints, Coordinator coordinator, AntiEntropy antiEntropy)
         implements LocalShard {
     @Override

@@ -9,7 +9,7 @@ import dev.stator.ring.Endpoint;
 /**
  * What gossip begins with.
  *
- * @param generation the life that begins, whose counter is durable already
+ * @param generation the generation that begins, whose counter is durable already
  * @param endpoint where others reach this node
  * @param disk what is known of the disk's past
  */

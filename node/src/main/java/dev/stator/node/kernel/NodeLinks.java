@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The links of a node: it passes the linked stores and their requests to the shards. A node in doubt neither sends nor
- * takes anything. Any thread; never blocks.
+ * The links of a node: it passes the linked stores and their requests to the shards. A quarantined node neither sends
+ * nor takes anything. Any thread; never blocks.
  */
 public final class NodeLinks implements LinkInbox {
     private final List<Kernel.ShardOnLoop> seats;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * How the other nodes stand (PROTOCOL §4), from three sources:
  *
  * <ol>
- *   <li>the life and state that {@link Membership} believes in;
+ *   <li>the generation and state that {@link Membership} believes in;
  *   <li>whether the connection works, which only this node knows, and at once: a reason to route around the other node,
  *       not to call it dead;
  *   <li>the speed that the shards measure: a node is slow if any shard finds it slow.
@@ -169,7 +169,9 @@ final class PeerStatus implements Membership.Listener {
         return membership.generations();
     }
 
-    /** The life that this node says it is in; {@link Generation#UNKNOWN} before it has claimed one. Any thread. */
+    /**
+     * The generation that this node says it is in; {@link Generation#UNKNOWN} before it has claimed one. Any thread.
+     */
     Generation ownGeneration() {
         return isStarted ? generations().claimed() : Generation.UNKNOWN;
     }
@@ -180,7 +182,9 @@ final class PeerStatus implements Membership.Listener {
         }
     }
 
-    /** The latest known life of a member, up to a second old; {@link Generation#UNKNOWN} without one. Any thread. */
+    /**
+     * The latest known generation of a member, up to a second old; {@link Generation#UNKNOWN} without one. Any thread.
+     */
     Generation generationOf(DiskId diskId) {
         List<MemberSeen> all = members; // ascending
         int least = 0;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *       shows if the disk later goes back behind the ring (PROTOCOL rule 20).
  * </ol>
  *
- * A node in doubt settles nothing. On shard 0's loop, except for {@link #ring}.
+ * A quarantined node settles nothing. On shard 0's loop, except for {@link #ring}.
  */
 final class RingSettling {
     private static final String NOTE = "kernel.settled";

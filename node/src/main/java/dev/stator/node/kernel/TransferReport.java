@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node reports to the planner of ring changes (PROTOCOL §3). Unknown counts as not done.
  *
- * @param settled the epoch of the newest settled ring; 0 if there is none yet, or the node is in doubt
+ * @param settled the epoch of the newest settled ring; 0 if there is none yet, or the node is quarantined
  * @param unfilled the partitions that this node is joining at that epoch and has not copied as a whole
  * @param isSealed whether this node leaves, owns no partitions, and refuses hints
  * @param hintsTotal keys that are kept for other nodes

@@ -50,7 +50,7 @@ final class LagNote {
      * for as long as any write from before the start may wait.
      */
     long update(long since) {
-        if (context.view == null) { // the disk may be in doubt, and must stay as it is
+        if (context.view == null) { // the disk may be quarantined, and must stay as it is
             return Math.min(since, inherited);
         }
         servingSince = Math.min(servingSince, context.now());

@@ -7,7 +7,7 @@ import dev.stator.node.record.RecordReader;
 import dev.stator.ring.Key;
 import java.util.function.Consumer;
 
-/** What links need of the other rooms of their shard. On its loop; answers may come inside the call. */
+/** What links need of the other parts of their shard. On its loop; answers may come inside the call. */
 public interface LocalShard {
     /** Reads the newest applied record, whole. */
     void read(Key key, RecordReader reader);

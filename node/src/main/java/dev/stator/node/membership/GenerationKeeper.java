@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which life this node is in, and reacts to what peers say of it (PROTOCOL §4, rule 20). {@link
+ * Decides which generation this node is in, and reacts to what peers say of it (PROTOCOL §4, rule 20). {@link
  * OwnRecordDecision} and {@link RollbackCheck} make the decisions:
  *
  * <ol>
  *   <li>A starting node asks peers what they remember of it, and continues when they have compared.
- *   <li>If a starting node hears of a later life than its disk says, it takes the next one. A running node that hears
- *       of a later life ends.
- *   <li>A node in doubt says so in a new life, but only if no other process lives as this node.
+ *   <li>If a starting node hears of a later generation than its disk says, it takes the next one. A running node that
+ *       hears of a later generation ends.
+ *   <li>A quarantined node says so in a new generation, but only if no other process lives as this node.
  * </ol>
  *
  * One loop, unless a method says otherwise.
@@ -29,7 +29,7 @@ public final class GenerationKeeper {
     interface Self {
         MemberRecord own();
 
-        /** Sets the own record. Other members hear of it if a life is claimed. */
+        /** Sets the own record. Other members hear of it if a generation is claimed. */
         void announce(MemberRecord next);
 
         /** Other members have suspected this node. */
@@ -80,7 +80,7 @@ public final class GenerationKeeper {
         return past;
     }
 
-    /** Asks some contacts in turn, until all that answer have compared. A node in doubt keeps asking. */
+    /** Asks some contacts in turn, until all that answer have compared. A quarantined node keeps asking. */
     void ask() {
         if (past.phase() == RollbackCheck.Phase.SERVING) {
             return;
@@ -114,7 +114,9 @@ public final class GenerationKeeper {
         return past.hasCompared(diskId);
     }
 
-    /** The life that this node says it is in; {@link Generation#UNKNOWN} while it has claimed none. Any thread. */
+    /**
+     * The generation that this node says it is in; {@link Generation#UNKNOWN} while it has claimed none. Any thread.
+     */
     public Generation claimed() {
         return past.isClaimed() ? self.own().generation() : Generation.UNKNOWN;
     }
@@ -126,7 +128,7 @@ public final class GenerationKeeper {
         }
     }
 
-    /** What this node says of itself now. Before it has claimed a life, it only says that it is there. */
+    /** What this node says of itself now. Before it has claimed a generation, it only says that it is there. */
     MemberRecord announcement() {
         MemberRecord own = self.own();
         return past.isClaimed()
@@ -151,7 +153,10 @@ public final class GenerationKeeper {
         }
     }
 
-    /** Is this message processed? A node without a claimed life only takes and gives answers to pings, or is silent. */
+    /**
+     * Is this message processed? A node without a claimed generation only takes and gives answers to pings, or is
+     * silent.
+     */
     boolean accepts(Gossip gossip) {
         return past.isClaimed() || gossip instanceof Gossip.Ack || gossip instanceof Gossip.Ping && !past.isSilent();
     }
@@ -181,7 +186,7 @@ public final class GenerationKeeper {
         }
     }
 
-    /** Takes a later life of this node that the other end of a session knows of, as if gossip had named it. */
+    /** Takes a later generation of this node that the other end of a session knows of, as if gossip had named it. */
     public void hearOf(Generation later) {
         heardPeer();
         MemberRecord own = self.own();
@@ -190,7 +195,10 @@ public final class GenerationKeeper {
         }
     }
 
-    /** A node in doubt may be a copy of one that lives elsewhere, so it claims a life only when that one is dead. */
+    /**
+     * A quarantined node may be a copy of one that lives elsewhere, so it claims a generation only when that one is
+     * dead.
+     */
     private void hearOfQuarantine(MemberRecord own, MemberRecord heard) {
         boolean isLater = heard.generation().counter() >= own.generation().counter()
                 && !heard.generation().equals(own.generation());

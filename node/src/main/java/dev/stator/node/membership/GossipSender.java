@@ -37,8 +37,8 @@ final class GossipSender {
         this.network = network;
         this.own = own;
         this.asked = asked;
-        this.lastId =
-                context.randomness().bits() >>> 16; // so that answers to an earlier life match no question of this one
+        this.lastId = context.randomness().bits()
+                >>> 16; // so that answers to an earlier generation match no question of this one
     }
 
     /**

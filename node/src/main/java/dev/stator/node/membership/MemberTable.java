@@ -117,7 +117,7 @@ final class MemberTable {
         return all;
     }
 
-    /** Replaces a member's record. {@code now} is remembered if its life or state has changed. */
+    /** Replaces a member's record. {@code now} is remembered if its generation or state has changed. */
     void put(MemberRecord record, Clock.WallTime now) {
         int index = roster.indexOf(record.diskId());
         if (index < 0) {
@@ -139,7 +139,7 @@ final class MemberTable {
         }
     }
 
-    /** When the member's state or life last changed, as seen here; empty if they never did. */
+    /** When the member's state or generation last changed, as seen here; empty if they never did. */
     OptionalLong changedAt(DiskId diskId) {
         Clock.WallTime at = changed.get(diskId);
         return at == null ? OptionalLong.empty() : OptionalLong.of(at.millis());

@@ -30,11 +30,11 @@ import java.util.function.LongSupplier;
  *   <li>Each period one of the {@link Contacts} is probed ({@link Probes}), directly and then through others. If it
  *       stays silent, it becomes suspect.
  *   <li>A suspect that does not contradict in time is dead. The member itself can contradict both, with a larger
- *       refutation count or in a later life. A node that talks to a suspect or dead member tells it so.
+ *       refutation count or in a later generation. A node that talks to a suspect or dead member tells it so.
  *   <li>News travels with probes and their answers, up to a number of bytes per message ({@link GossipQueue}). Every
  *       half minute a node compares its table with one member's, which finds news that got lost ({@link PushPull}).
  *   <li>A starting node accepts that it lived later than its disk says. A running node ends when it hears of a later
- *       life of its own ({@link OwnRecordDecision}).
+ *       generation of its own ({@link OwnRecordDecision}).
  *   <li>A node whose own loop was late accuses no member for that time, and gives suspects as much more.
  *   <li>When a connection is lost or works again, the next probe goes there. That alone makes no member suspect.
  * </ol>
@@ -59,7 +59,7 @@ public final class Membership {
         /** No peer that answered remembers more groups than there are (PROTOCOL rule 20): this node may serve. */
         default void cleared() {}
 
-        /** A peer remembers {@code heard} groups, but only {@code atStart} were there when this life began. */
+        /** A peer remembers {@code heard} groups, but only {@code atStart} were there when this generation began. */
         default void quarantine(long heard, long atStart) {}
     }
 
@@ -85,7 +85,7 @@ public final class Membership {
     private boolean isClockOff;
     private Clock.Ticks watchDue;
 
-    /** @param generation the life that begins now, durable on disk */
+    /** @param generation the generation that begins now, durable on disk */
     public Membership(
             GossipContext context,
             Generation generation,
@@ -110,8 +110,8 @@ public final class Membership {
     }
 
     /**
-     * This node must ask its peers what they remember of it before it claims a life (PROTOCOL rule 20). Called before
-     * {@link #start}.
+     * This node must ask its peers what they remember of it before it claims a generation (PROTOCOL rule 20). Called
+     * before {@link #start}.
      *
      * @param atStart how many groups of writes the disk had at the start; {@code synced} gives the present number
      * @param isQuarantined whether it is known already that data is missing

@@ -4,10 +4,10 @@ import dev.stator.node.message.MemberRecord;
 
 /** What a node does about another member's record of it (PROTOCOL §4). Pure. */
 enum OwnRecordDecision {
-    /** The record is known, or of an earlier life. */
+    /** The record is known, or of an earlier generation. */
     NO_CHANGE,
 
-    /** The record calls this life suspect or dead, or has a larger refutation count: the node contradicts. */
+    /** The record calls this generation suspect or dead, or has a larger refutation count: the node contradicts. */
     REFUTE,
 
     /** The record shows a starting node that it lived later than its disk says: it takes the next boot counter. */

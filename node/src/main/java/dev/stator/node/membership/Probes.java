@@ -46,7 +46,7 @@ final class Probes {
         boolean wasLate;
         Timers.Timer timer = Timers.Timer.NONE;
 
-        /** @param generation the target's believed life; only that life can be found silent */
+        /** @param generation the target's believed generation; only that generation can be found silent */
         Probe(DiskId target, long id, Generation generation, Clock.Ticks sent) {
             this.target = target;
             this.id = id;
@@ -201,7 +201,7 @@ final class Probes {
     private void end(Probe probe) {
         checkLag.run();
         open.remove(probe.id);
-        // a life that is over cannot answer
+        // a generation that is over cannot answer
         if (probe.wasLate || !generationOf(probe.target).equals(Optional.of(probe.generation))) {
             probeOutOfTurn(probe.target);
             return;

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  * What this node says of its own past, and what peers remember of it (PROTOCOL rule 20):
  *
  * <ol>
- *   <li><b>Asking.</b> A starting node has claimed no life yet. It asks the peers in reach what they remember of it,
- *       and each answer compares.
- *   <li><b>Living.</b> All peers have answered, or those that did within {@value #REST_MILLIS} ms of the first answer.
+ *   <li><b>Asking.</b> A starting node has claimed no generation yet. It asks the peers in reach what they remember of
+ *       it, and each answer compares.
+ *   <li><b>Serving.</b> All peers have answered, or those that did within {@value #REST_MILLIS} ms of the first answer.
  *       Without any answer, the node goes on alone after {@value #SILENT_MILLIS} ms, or after {@value
  *       #DISCONNECTED_MILLIS} ms if no connection works; the latter is for nodes that are started together. Peers that
  *       answer later compare as well, and before that no data is exchanged with them. So the wait only guards what a
  *       node can do quite alone, where one copy is a quorum.
- *   <li><b>In doubt.</b> A peer remembers more groups than there were. The node claims a life, so that others hear of
- *       its doubt, only once they call the remembered life dead. Otherwise another process lives as this node, and this
- *       one runs on a copy.
+ *   <li><b>Quarantined.</b> A peer remembers more groups than there were. The node claims a generation, so that others
+ *       hear of its quarantine, only once they call the remembered generation dead. Otherwise another process lives as
+ *       this node, and this one runs on a copy.
  * </ol>
  *
  * One loop, except for {@link #hasCompared} and {@link #isClaimed}.
@@ -89,22 +89,22 @@ final class RollbackCheck {
         return phase;
     }
 
-    /** Has this node said which life it is in? Any thread. */
+    /** Has this node said which generation it is in? Any thread. */
     boolean isClaimed() {
         return isClaimed;
     }
 
-    /** Is this node in doubt, and perhaps a copy of one that lives elsewhere? Then it answers no peer. */
+    /** Is this node quarantined, and perhaps a copy of one that lives elsewhere? Then it answers no peer. */
     boolean isSilent() {
         return phase == Phase.QUARANTINED && !isClaimed;
     }
 
-    /** The groups that this node reports in this life. */
+    /** The groups that this node reports in this generation. */
     SyncedGroups told(Generation generation, SyncedGroups before) {
         if (!isClaimed) {
             return SyncedGroups.NONE;
         }
-        // a life taken while this process serves begins with all groups that it has reported
+        // a generation taken while this process serves begins with all groups that it has reported
         SyncedGroups own = before.generation().equals(generation)
                 ? before
                 : SyncedGroups.begun(generation, Math.max(atStart, before.synced()));

@@ -58,7 +58,7 @@ final class Roster {
         return new Roster(disks, endpoints, left);
     }
 
-    /** The stores that have left and may come back. */
+    /** The nodes that have left and may come back. */
     Set<DiskId> left() {
         return left;
     }

@@ -2,10 +2,10 @@ package dev.stator.node.message;
 
 /**
  * One run of a node's process (PROTOCOL §4): the boot counter on its disk, and 64 random bits for copied or restored
- * disks, where two runs have the same counter. Ordered by counter, then by the random bits (unsigned); the larger life
- * is the later one.
+ * disks, where two runs have the same counter. Ordered by counter, then by the random bits (unsigned); the larger
+ * generation is the later one.
  *
- * @param counter 0 for an unknown life
+ * @param counter 0 for an unknown generation
  */
 public record Generation(long counter, long random) implements Comparable<Generation> {
     public static final Generation UNKNOWN = new Generation(0, 0);

@@ -10,7 +10,7 @@ import java.util.List;
  * <p>A message holds whenever it arrives: records merge, and a late answer meets no open question.
  */
 public sealed interface Gossip extends Message {
-    /** Pairs answers with questions. Unique within one life of the asking node. */
+    /** Pairs answers with questions. Unique within one generation of the asking node. */
     long id();
 
     MemberRecord sender();

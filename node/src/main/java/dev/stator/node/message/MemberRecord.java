@@ -9,12 +9,12 @@ import java.util.TreeSet;
  * What one node believes of another, or says of itself, as gossip carries it (PROTOCOL §4). A value; merging is
  * commutative, associative and idempotent.
  *
- * <p>The <i>claim</i> is (life, refutation, state), with the profile that the member gave under that refutation. Claims
- * are totally ordered, and the larger one holds ({@link #overrides}):
+ * <p>The <i>claim</i> is (generation, refutation, state), with the profile that the member gave under that refutation.
+ * Claims are totally ordered, and the larger one holds ({@link #overrides}):
  *
  * <pre>
  * claimed by    transition                                             what grows
- * the member    any state, earlier life  → ALIVE   begins a life        life
+ * the member    any state, earlier generation  → ALIVE   begins a generation        generation
  *               ALIVE, SUSPECT, DEAD     → ALIVE   {@link #refuted}, {@link #with(Profile)}   refutation
  * any other     ALIVE, SUSPECT           → SUSPECT {@link #suspected}   state, accusers
  *               SUSPECT                  → DEAD    {@link #confirmedDead}      state
@@ -29,7 +29,7 @@ import java.util.TreeSet;
  *
  * @param refutation raised by the member when it contradicts a claim or changes its {@code profile}
  * @param accusers of a suspect: up to {@value #ACCUSERS_MAX} nodes that each got no answer from it; ascending
- * @param groups how many groups of writes its disk has synced, in this life and before
+ * @param groups how many groups of writes its disk has synced, in this generation and before
  */
 public record MemberRecord(
         DiskId diskId,
@@ -51,7 +51,7 @@ public record MemberRecord(
         DEAD
     }
 
-    /** Life, refutation and state decide. The profile only makes the order total. */
+    /** Generation, refutation and state decide. The profile only makes the order total. */
     private static final Comparator<MemberRecord> BY_CLAIM = Comparator.comparing(MemberRecord::generation)
             .thenComparingLong(MemberRecord::refutation)
             .thenComparing(MemberRecord::state)
@@ -84,7 +84,7 @@ public record MemberRecord(
                 SyncedGroups.NONE);
     }
 
-    /** What a node says of itself when its life begins. */
+    /** What a node says of itself when its generation begins. */
     public static MemberRecord born(DiskId diskId, Generation generation, Profile profile, RingVersion ring) {
         return new MemberRecord(
                 diskId, generation, 0, State.ALIVE, List.of(), profile, ring, Sweep.NONE, SyncedGroups.NONE);

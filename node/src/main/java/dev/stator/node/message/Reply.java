@@ -123,7 +123,7 @@ public sealed interface Reply extends Message {
         BUSY,
         /** The deadline, or the latest moment to start, has passed. */
         LATE,
-        /** The node is starting, stopping or in doubt about its disk. */
+        /** The node is starting, stopping or quarantined. */
         NOT_READY,
         /** The receiver runs an older release that cannot read the request. The sender's own connection says so. */
         UNKNOWN_REQUEST

@@ -1,8 +1,8 @@
 package dev.stator.node.message;
 
 /**
- * Pairs replies with requests. It names the shard that asked, so that the reply reaches it. Unique within one life of
- * the node, and never negative.
+ * Pairs replies with requests. It names the shard that asked, so that the reply reaches it. Unique within one
+ * generation of the node, and never negative.
  */
 public record RequestId(long bits) {
     private static final int SHARD_BITS = 10;

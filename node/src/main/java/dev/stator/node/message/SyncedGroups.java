@@ -1,14 +1,14 @@
 package dev.stator.node.message;
 
 /**
- * How many groups of writes a node has synced, as told by itself and as peers remember it (PROTOCOL rule 20). If a life
- * begins with fewer groups than were told before it, the disk went back in time. Merging is commutative, associative
- * and idempotent.
+ * How many groups of writes a node has synced, as told by itself and as peers remember it (PROTOCOL rule 20). If a
+ * generation begins with fewer groups than were told before it, the disk went back in time. Merging is commutative,
+ * associative and idempotent.
  *
- * @param generation the latest known life
- * @param atStart how many groups there were when that life began
- * @param synced the highest count told in that life, always after the fsync that covers it
- * @param before the highest count ever told in earlier lives
+ * @param generation the latest known generation
+ * @param atStart how many groups there were when that generation began
+ * @param synced the highest count told in that generation, always after the fsync that covers it
+ * @param before the highest count ever told in earlier generations
  */
 public record SyncedGroups(Generation generation, long atStart, long synced, long before) {
     public static final SyncedGroups NONE = new SyncedGroups(Generation.UNKNOWN, 0, 0, 0);
@@ -19,7 +19,7 @@ public record SyncedGroups(Generation generation, long atStart, long synced, lon
         }
     }
 
-    /** What a node says of itself when its life begins. */
+    /** What a node says of itself when its generation begins. */
     public static SyncedGroups begun(Generation generation, long atStart) {
         return new SyncedGroups(generation, atStart, atStart, 0);
     }
@@ -47,14 +47,14 @@ public record SyncedGroups(Generation generation, long atStart, long synced, lon
     }
 
     /**
-     * Do peers remember more groups than there were when this life began? What this life has synced itself proves
-     * nothing.
+     * Do peers remember more groups than there were when this generation began? What this generation has synced itself
+     * proves nothing.
      */
     public boolean lacks(SyncedGroups heard) {
         return mostBeside(heard) > atStart;
     }
 
-    /** The highest count that was heard of other lives than this one. */
+    /** The highest count that was heard of other generations than this one. */
     public long mostBeside(SyncedGroups heard) {
         return heard.generation.equals(generation) ? heard.before : Math.max(heard.before, heard.synced);
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table of members of any size in one kilobyte: members fall into {@value #BUCKETS} buckets by storeId, and
+ * A table of members of any size in one kilobyte: members fall into {@value #BUCKETS} buckets by disk ID, and
  * each bucket is the sum of its members' fingerprints. Tables with equal knowledge have equal digests; otherwise the
  * buckets show where they differ. Ring and groups are left out, since they change all the time. Immutable.
  */

@@ -1,7 +1,7 @@
 package dev.stator.node.port;
 
 /**
- * Saves the number of starts of this store, which is the first half of a {@link dev.stator.node.message.Generation}.
+ * Saves the number of starts of this node, which is the first half of a {@link dev.stator.node.message.Generation}.
  * Called on shard 0's loop; never blocks. A failed write ends the node.
  */
 public interface BootCounter {

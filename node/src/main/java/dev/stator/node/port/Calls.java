@@ -49,7 +49,7 @@ public final class Calls {
     private long sequence;
 
     /**
-     * @param chance where ids begin, so that a reply to an earlier life of this node matches no open request
+     * @param chance where ids begin, so that a reply to an earlier generation of this node matches no open request
      * @param nanos the monotonic clock
      */
     public Calls(int shard, long chance, Timers timers, LongSupplier nanos, Observer observer) {

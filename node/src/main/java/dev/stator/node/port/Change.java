@@ -31,17 +31,17 @@ public sealed interface Change {
     }
 
     /**
-     * Writes the sum of one leaf of a partition's hash tree, in the same batch as the record that changes it (PROTOCOL
-     * §5).
+     * Writes the sum of one leaf of a partition's Merkle tree, in the same batch as the record that changes it
+     * (PROTOCOL §5).
      */
     record PutLeaf(LeafId leaf, LeafSum sum) implements Change {}
 
     /**
-     * Writes a small fact about this store, under a name that begins with its room, such as {@code membership.life}.
+     * Writes a small fact about this node, under a name that begins with its package, such as {@code membership.life}.
      */
     record PutNote(String name, byte[] value) implements Change {}
 
-    /** A leaf of a partition's hash tree. The leaves divide the partition into equal arcs. */
+    /** A leaf of a partition's Merkle tree. The leaves divide the partition into equal arcs. */
     record LeafId(int partition, int leaf) {
         /** The number of leaves of a partition. It must never change: existing stores hold sums of these arcs. */
         public static final int PER_PARTITION = 128;

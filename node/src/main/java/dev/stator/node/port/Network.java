@@ -4,17 +4,17 @@ import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
 
 /**
- * Sends one message to another store of this cluster, never to this one. Called on the shard's loop; never blocks or
+ * Sends one message to another node of this cluster, never to this one. Called on the shard's loop; never blocks or
  * throws. The network may lose, repeat or reorder messages: senders have deadlines and retry. Messages arrive at {@code
  * Shard.receive}, on the loop of the shard that they are for.
  */
 public interface Network {
     void send(DiskId to, Message message);
 
-    /** Tells the network that the store does not answer. The connection may be broken without any sign of it. */
+    /** Tells the network that the node does not answer. The connection may be broken without any sign of it. */
     default void check(DiskId to) {}
 
-    /** The shortest time that a message to the store and its answer have taken; 0 while it is unknown. */
+    /** The shortest time that a message to the node and its answer have taken; 0 while it is unknown. */
     default int roundTripMillis(DiskId to) {
         return 0;
     }

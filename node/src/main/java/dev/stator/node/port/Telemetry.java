@@ -1,6 +1,6 @@
 package dev.stator.node.port;
 
-/** Metrics and warnings of the protocol rooms. On the shard's loop; never blocks or throws. */
+/** Metrics and warnings of the protocol packages. On the shard's loop; never blocks or throws. */
 public interface Telemetry {
     /** A client's request has ended. */
     void request(Operation operation, Ending ending, long nanos);
@@ -50,25 +50,25 @@ public interface Telemetry {
         WRITE_ERROR,
         SHED,
         RING_REFUSED,
-        /** A store that does not own the key has coordinated its write, since no owner could be reached. */
+        /** A node that does not own the key has coordinated its write, since no owner could be reached. */
         FALLBACK,
-        /** The store has kept a hint for an owner out of reach. */
+        /** The node has kept a hint for an owner out of reach. */
         HINT_KEPT,
-        /** The store has refused a hint, since its limit was reached, or its hints were not counted yet. */
+        /** The node has refused a hint, since its limit was reached, or its hints were not counted yet. */
         HINT_REFUSED,
-        /** The store has sent a hint to one of its owners. */
+        /** The node has sent a hint to one of its owners. */
         HINT_SENT,
-        /** The store has deleted a hint, since all owners hold its record. */
+        /** The node has deleted a hint, since all owners hold its record. */
         HINT_HOME,
         /** W owners hold the record of a hint, which is BEST_EFFORT from then on. */
         HINT_WEAK,
-        /** The store has deleted a BEST_EFFORT hint, since its owner had been away for hours. */
+        /** The node has deleted a BEST_EFFORT hint, since its owner had been away for hours. */
         HINT_EXPIRED,
-        /** The store has purged the tombstones of a key, since no node holds anything older (PROTOCOL rule 14). */
+        /** The node has purged the tombstones of a key, since no node holds anything older (PROTOCOL rule 14). */
         PURGED,
-        /** The store has deleted the expired values of a key, since its disk fills up (PROTOCOL rule 21). */
+        /** The node has deleted the expired values of a key, since its disk fills up (PROTOCOL rule 21). */
         EXPIRED_DELETED,
-        /** The store has pruned dots of former actors, since no node holds a write of theirs (PROTOCOL rule 16). */
+        /** The node has pruned dots of former actors, since no node holds a write of theirs (PROTOCOL rule 16). */
         PRUNED,
         /** Two owners have compared a partition and repaired the differences. */
         TREE_EXCHANGE,
@@ -84,7 +84,7 @@ public interface Telemetry {
         DISK_SCARCE,
         /** Another node had to coordinate a write, since this node's clock is wrong (PROTOCOL rule 17). */
         CLOCK_OFF,
-        /** The store has refused a copy, since its disk is full. */
+        /** The node has refused a copy, since its disk is full. */
         DISK_FULL,
         /** A live peer was marked as slow or failing; reads ask it last from then on. */
         PEER_SLOW,

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sums of the leaves of this shard's hash trees (PROTOCOL §5), including writes that are not applied yet:
+ * The sums of the leaves of this shard's Merkle trees (PROTOCOL §5), including writes that are not applied yet:
  *
  * <ol>
  *   <li>The sums of a partition are read from disk before its first write. Until then, takers of its keys wait.

@@ -5,7 +5,7 @@ import dev.stator.node.version.AgeLimits;
 
 /**
  * The moment before which a tombstone is old (PROTOCOL rule 14). It decides when a purge is tried, and which records
- * leave the hash trees. The proof that nothing comes back rests on no clock.
+ * leave the Merkle trees. The proof that nothing comes back rests on no clock.
  *
  * <ol>
  *   <li>The time of a tombstone is the wall clock of the node that took in the delete, so it is compared with a wall

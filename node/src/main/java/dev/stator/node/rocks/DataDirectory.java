@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory of one store: its identity, its settings, its ring and its records. One process uses it at a time. A
+ * The directory of one node: its identity, its settings, its ring and its records. One process uses it at a time. A
  * node refuses a directory that has other settings than its configuration: it would lose data silently if it read
  * records with another number of partitions, or of another cluster.
  *
@@ -57,7 +57,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     private static final Set<String> HARMLESS = Set.of("lock", FIRST_START, "store.new", "reserve", "lost+found");
 
-    /** Files that only a store creates: a directory with one of them belongs to a store. */
+    /** Files that only a node creates: a directory with one of them belongs to a node. */
     private static final Set<String> OWN_FILES = Set.of("db", "ring", "ring.previous", "boots", "synced", "manifest");
 
     /** The end of each message about a missing or damaged file. */
@@ -89,7 +89,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory, or creates a new store in an empty one.
+     * Opens the directory, or creates a new disk ID in an empty one.
      *
      * @throws DataDirectoryException when the directory has other settings, is in use, holds foreign files, or is
      *     damaged
@@ -238,13 +238,14 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Saves the ring durably. One caller at a time. */
     void saveRing(RingState next) throws IOException {
-        requireInPlace(); // a ring in another directory would look like the rest of a store
+        requireInPlace(); // a ring in another directory would look like the rest of a data directory
         ringFile.replace(RingStateCodec.encode(next), previousRingFile);
         ring = next;
     }
 
     /**
-     * Counts this process durably and returns the number of starts, which is the counter of its life. Once per process.
+     * Counts this process durably and returns the number of starts, which is the counter of its generation. Once per
+     * process.
      */
     public long countBoot() throws IOException {
         if (!isFirstStart && !bootsFile.exists()) {
@@ -319,7 +320,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether the node may create a missing database: at the first start of a store, or if an administrator accepts the
+     * Whether the node may create a missing database: at the first start on a disk, or if an administrator accepts the
      * loss and no file of the old database is left. RocksDB deletes the files of an old database when it creates a new
      * one.
      */
@@ -359,7 +360,7 @@ public final class DataDirectory implements AutoCloseable {
         return path.resolve("manifest");
     }
 
-    /** Whether an administrator has accepted that the store has lost writes. */
+    /** Whether an administrator has accepted that the node has lost writes. */
     boolean acceptsLoss() {
         return Files.exists(path.resolve(ACCEPT_ROLLBACK));
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The content of the file {@code store}: the id of the store and its immutable settings. It is text, one line per
+ * The content of the file {@code store}: the disk ID and the store's immutable settings. It is text, one line per
  * value, so that people can read it.
  */
 record DirectoryIdentity(DiskId diskId, StoreSettings settings) {

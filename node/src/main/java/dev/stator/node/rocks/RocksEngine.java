@@ -273,7 +273,7 @@ public final class RocksEngine implements AutoCloseable {
 
     /**
      * Saves the number of starts on the thread that saves rings. A failure ends the node, since the disk would forget
-     * the counter of its life.
+     * the counter of its generation.
      */
     public BootCounter bootCounter(Executor executor) {
         ShardLoop loop = new ShardLoop(executor);

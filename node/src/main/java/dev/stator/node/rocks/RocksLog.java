@@ -28,10 +28,10 @@ final class RocksLog implements CommitLog, AutoCloseable {
      */
     private static final int GROUPS_BYTES = Long.BYTES + 1;
 
-    /** More groups than any store syncs in its lifetime. */
+    /** More groups than any node syncs in its lifetime. */
     private static final long GROUPS_MAX = 1L << 40;
 
-    /** The binary logarithm of more groups than any store syncs in a millisecond. */
+    /** The binary logarithm of more groups than any node syncs in a millisecond. */
     private static final int GROUPS_PER_MILLI_BITS = 12;
 
     private final RocksDB database;
@@ -45,13 +45,13 @@ final class RocksLog implements CommitLog, AutoCloseable {
     private final byte[] groupsValue = new byte[GROUPS_BYTES];
     private final long atStart;
     private final long marked;
-    private volatile long groups; // applied since the creation of the store; written by the commit thread
+    private volatile long groups; // applied since the creation of the database; written by the commit thread
     private volatile long synced;
 
     /**
      * @param buffersLog whether RocksDB holds the log in the process's memory until {@link #sync}. This saves a system
      *     call per group, but a crash of the process, and not only of the machine, then loses unsynced writes
-     * @param acceptsLoss whether an administrator accepts that the store has lost writes (PROTOCOL rule 20)
+     * @param acceptsLoss whether an administrator accepts that the node has lost writes (PROTOCOL rule 20)
      */
     RocksLog(
             RocksDB database,

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The way out for a node's messages. Messages about data go only to nodes that have compared what they remember of this
- * one, and to none while it is in doubt (PROTOCOL rule 20). Otherwise a node whose disk went back in time could spread
- * outdated data before it learns of its state. Without a {@link Guard}, no message about data goes out. Any thread.
+ * one, and to none while it is quarantined (PROTOCOL rule 20). Otherwise a node whose disk went back in time could
+ * spread outdated data before it learns of its state. Without a {@link Guard}, no message about data goes out. Any
+ * thread.
  */
 public final class GatedNetwork {
     /** Decides which nodes may get messages about data, and handles the messages to others. */

@@ -22,9 +22,9 @@ import java.util.function.Predicate;
  * <ol>
  *   <li>Those nodes are asked to compare. The messages wait for up to {@link Message#HELD_MILLIS_MAX} ms, and a
  *       forwarded write loses that time. Comparisons of owners are refused, since they can be repeated.
- *   <li>While this node is in doubt, it refuses questions and sends nothing else. It does not answer forwarded writes:
- *       NOT_ME would mean that nothing was done, but this process, or an earlier one, may have carried out the same
- *       write.
+ *   <li>While this node is quarantined, it refuses questions and sends nothing else. It does not answer forwarded
+ *       writes: NOT_ME would mean that nothing was done, but this process, or an earlier one, may have carried out the
+ *       same write.
  * </ol>
  *
  * On shard 0's loop.

@@ -8,11 +8,11 @@ import dev.stator.ring.Placement;
 import java.util.Set;
 
 /**
- * What should become of a node in doubt (PROTOCOL rule 20), by the state of the other owners of its partitions. Advice
- * for people: no code acts on it. A value.
+ * What should become of a quarantined node (PROTOCOL rule 20), by the state of the other owners of its partitions.
+ * Advice for people: no code acts on it. A value.
  *
  * @param then what to do
- * @param missing how many owners of its worst partition are in doubt or dead, including this node
+ * @param missing how many owners of its worst partition are quarantined or dead, including this node
  */
 public record QuarantineAdvice(Action then, int missing) {
     public enum Action {
@@ -22,7 +22,7 @@ public record QuarantineAdvice(Action then, int missing) {
         /** Acknowledged writes may be nowhere else: no data may be dropped before a person decides. */
         WAIT_FOR_HUMAN,
 
-        /** Some other owners have not been heard yet, and may be in doubt too. */
+        /** Some other owners have not been heard yet, and may be quarantined too. */
         LOOK_AGAIN
     }
 
@@ -34,7 +34,7 @@ public record QuarantineAdvice(Action then, int missing) {
      */
     public static QuarantineAdvice of(ClusterView view, Set<DiskId> heard, int writeQuorum) {
         int worst = 1; // this node
-        int worstYet = 1; // if the unheard owners are in doubt too
+        int worstYet = 1; // if the unheard owners are quarantined too
         for (Placement placement : view.ring().placements()) {
             if (placement.writers().contains(view.self())) {
                 int missing = 0;

@@ -6,7 +6,7 @@ import dev.stator.ring.RingState;
 import java.util.Optional;
 
 /**
- * Finds out whether a disk has missed steps of the ring that need its store (PROTOCOL rule 20). A store copies a
+ * Finds out whether a disk has missed steps of the ring that need its node (PROTOCOL rule 20). A node copies a
  * partition before it owns it, and seals itself before it has left, and each ring is on its disk before it acts on it.
  * So a disk without such a step was put back to a time before it. Pure.
  */
@@ -35,7 +35,7 @@ final class RingGap {
                         + before.epoch() + ", was rolled back");
     }
 
-    /** A store that was removed by force has left without a step of its own. */
+    /** A node that was removed by force has left without a step of its own. */
     private static boolean hasLeft(RingState ring, DiskId diskId) {
         return isIn(Member.State.LEFT, ring, diskId) && !ring.removed().contains(diskId);
     }

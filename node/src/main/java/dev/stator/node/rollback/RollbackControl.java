@@ -4,12 +4,13 @@ import dev.stator.ring.DiskId;
 import java.util.function.Consumer;
 
 /**
- * The way for the operator to report that a person accepts the loss of a node in doubt (PROTOCOL rule 20). Any thread.
+ * The way for the operator to report that a person accepts the loss of a quarantined node (PROTOCOL rule 20). Any
+ * thread.
  */
 public interface RollbackControl {
     /**
-     * Notes the acceptance if {@code store} is this node and in doubt. {@code then} runs once that is durable, or
-     * refused. A repeated acceptance counts once.
+     * Notes the acceptance if {@code diskId} is this node's and it is quarantined. {@code then} runs once that is
+     * durable, or refused. A repeated acceptance counts once.
      */
     void accept(DiskId diskId, Consumer<Acceptance> then);
 

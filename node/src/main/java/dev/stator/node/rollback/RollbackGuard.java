@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Until {@link Membership} finds that no peer remembers more groups of this node than there are, its shards see
  *       no ring and do nothing.
  *   <li>If a peer remembers more, if data is known to be missing, or if the disk has missed steps of the ring ({@link
- *       RingGap}), the node is in doubt. It writes that down, since its own count proves nothing from then on, and only
- *       a person can end the doubt. A process that has already served ends, and restarts in doubt.
+ *       RingGap}), the node is quarantined. It writes that down, since its own count proves nothing from then on, and
+ *       only a person can end the quarantine. A process that has already served ends, and restarts in quarantine.
  * </ol>
  */
 public final class RollbackGuard {
@@ -36,11 +36,11 @@ public final class RollbackGuard {
         /** The disk seems to have gone back in time. */
         void quarantine(String reason);
 
-        /** The node found its doubt while it served, and has written it to disk: the process must restart in doubt. */
+        /** The node found a rollback while it served, and has noted it on disk: it must restart quarantined. */
         void mustBeginQuarantined(String reason);
     }
 
-    /** The note with the reason why a node is in doubt. It is deleted when a person accepts the loss. */
+    /** The note with the reason why a node is quarantined. It is deleted when a person accepts the loss. */
     public static final String QUARANTINE_NOTE = "kernel.doubt";
 
     /** The note with the groups of other members. */
@@ -78,7 +78,7 @@ public final class RollbackGuard {
         return reason != null;
     }
 
-    /** Why this node is in doubt, if it is. Any thread. */
+    /** Why this node is quarantined, if it is. Any thread. */
     public Optional<String> reason() {
         return Optional.ofNullable(reason);
     }

@@ -98,7 +98,7 @@ public final class TlsContexts {
 
     /**
      * The context for dialling other nodes. It does not check host names: the internode handshake proves cluster and
-     * store.
+     * disk ID.
      */
     public SslContext internodeClient() {
         return contexts.internodeClient();

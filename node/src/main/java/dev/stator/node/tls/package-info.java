@@ -2,7 +2,7 @@
  * The TLS contexts for clients' and nodes' connections, built from PEM files. The node reloads changed files, so that a
  * rotation of certificates needs no restart.
  *
- * <p>This room knows files and Netty's TLS, and nothing about protocols, stores or rings.
+ * <p>This package knows files and Netty's TLS, and nothing about protocols, stores or rings.
  */
 @NullMarked
 package dev.stator.node.tls;

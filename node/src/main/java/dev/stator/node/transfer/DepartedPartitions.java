@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The node must have settled a ring that says so.
  *   <li>Data is dropped at once if a move to this node was given up, if the node leaves, or if its disk fills up.
  *       Otherwise it stays for a day, for people who find that a plan was wrong. It answers no request meanwhile.
- *   <li>It stays while an owner is in doubt, whose disk may have gone back to a time before the move.
+ *   <li>It stays while an owner is quarantined, whose disk may have gone back to a time before the move.
  *   <li>The decision is made in the same turn of the loop as the write. If a partition comes back, its old data is
  *       dropped before any is copied.
  * </ol>

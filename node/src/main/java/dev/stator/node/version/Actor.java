@@ -1,9 +1,9 @@
 package dev.stator.node.version;
 
 /**
- * The namer of versions of one key: a life of a node process (64 random bits, drawn at every start) and a number. The
- * node raises the number when it begins to name versions of another key, or of this key again (PROTOCOL rules 1 and 2).
- * No disk keeps the incarnation, so a wiped, copied or restored disk cannot name two writes alike.
+ * The namer of versions of one key: a generation of a node process (64 random bits, drawn at every start) and a number.
+ * The node raises the number when it begins to name versions of another key, or of this key again (PROTOCOL rules 1 and
+ * 2). No disk keeps the incarnation, so a wiped, copied or restored disk cannot name two writes alike.
  */
 public record Actor(long incarnation, long seq) implements Comparable<Actor> {
     /** Actors of dotted versions count from 1. */

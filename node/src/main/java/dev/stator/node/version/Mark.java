@@ -22,7 +22,7 @@ public sealed interface Mark {
     }
 
     /**
-     * Tombstones older than their horizon. They are no longer part of the hash tree.
+     * Tombstones older than their horizon. They are no longer part of the Merkle tree.
      *
      * @param placementVersion under which all owners agreed on them; 0 before that
      * @param sweep the largest sweep number among the owners when they agreed

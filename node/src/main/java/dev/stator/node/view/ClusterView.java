@@ -46,7 +46,9 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
         return diskId.equals(self) || standing(diskId).isReachable();
     }
 
-    /** Can a put count on the node? Not if it is dead, removed, in doubt or full, or has left. A suspect is usable. */
+    /**
+     * Can a put count on the node? Not if it is dead, removed, quarantined or full, or has left. A suspect is usable.
+     */
     public boolean isUsable(DiskId diskId) {
         return (diskId.equals(self)
                         ? disk(diskId).takesWrites()
@@ -78,7 +80,7 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
     }
 
     /**
-     * Do the marks of slow nodes among {@code stores} count? Not if more than half are marked: there is no fast
+     * Do the marks of slow nodes among {@code disks} count? Not if more than half are marked: there is no fast
      * majority to compare them with, and the few others would get all requests.
      */
     public boolean slowMarksCount(Collection<DiskId> disks) {

@@ -7,7 +7,7 @@ package dev.stator.node.wire;
 record Backoff(int minMillis, int maxMillis) {
     /**
      * @param failures dials that failed in a row
-     * @param chance in [0, 1); it keeps the peers of a store that returns from dialling all at once
+     * @param chance in [0, 1); it keeps the peers of a node that returns from dialling all at once
      */
     long millis(int failures, double chance) {
         long whole = Math.min(maxMillis, (long) minMillis << Math.min(20, Math.max(0, failures - 1)));

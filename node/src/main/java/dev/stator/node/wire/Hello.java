@@ -9,14 +9,14 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 
 /**
- * The first frame of the dialling node: it names both stores. Addresses get reused, so a node accepts nothing from a
+ * The first frame of the dialling node: it names both nodes. Addresses get reused, so a node accepts nothing from a
  * connection whose two ends have not named each other (PROTOCOL §4). A later release may append fields: a node does not
- * read past the lives.
+ * read past the generations.
  *
  * @param session 64 random bits that identify the connection
  * @param shard the caller's shard, to which all keys and requests of this connection belong
  * @param endpoint the address at which other nodes reach the caller
- * @param generations the lives of both stores, as the caller knows them
+ * @param generations the generations of both nodes, as the caller knows them
  */
 record Hello(
         int protocol,

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * The parts of the node that inbound connections call.
  *
  * @param loops the loops of the shards, in order; a connection runs on the loop of the caller's shard
- * @param generations the lives that this node knows, to compare with the caller's
+ * @param generations the generations that this node knows, to compare with the caller's
  * @param callers receives each accepted hello and the address that it came from, on any loop
  * @param bugs receives what the kernel throws at a message, before the connection closes
  */

@@ -24,12 +24,13 @@ import org.slf4j.LoggerFactory;
  * The accepting end of one connection, behind TLS.
  *
  * <ol>
- *   <li>The caller sends a hello. The node refuses another cluster, another store, a removed store, a life that is over
- *       and a certificate of another cluster: it answers with the reason and closes the connection.
+ *   <li>The caller sends a hello. The node refuses another cluster, another disk ID, a removed disk, a generation that
+ *       is over and a certificate of another cluster: it answers with the reason and closes the connection.
  *   <li>The connection moves to the loop of the caller's shard. If both nodes have the same number of shards, this is
  *       also the shard of the messages' keys and requests, and no message has to change loops.
  *   <li>The node answers with a welcome. From now on messages come in, and only pongs go out. With each ping the node
- *       compares lives again: it may have heard of a later life, and a caller that just started may have claimed one.
+ *       compares generations again: it may have heard of a later generation, and a caller that just started may have
+ *       claimed one.
  * </ol>
  *
  * The node drops data messages that are too old (PROTOCOL rule 15). If the first frame after a silence is too old, one

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's connections to the other stores. The node creates it before the kernel, which needs the {@link #network
+ * A node's connections to the other nodes. The node creates it before the kernel, which needs the {@link #network
  * networks}, and {@link #start}s it together with the kernel. Any thread may call.
  */
 public final class Internode implements AutoCloseable {
@@ -99,10 +99,10 @@ public final class Internode implements AutoCloseable {
     /**
      * Opens the port and delivers messages to {@code to}.
      *
-     * @param ringControl receives the rings that the operator publishes, and knows the addresses of stores and the
+     * @param ringControl receives the rings that the operator publishes, and knows the addresses of nodes and the
      *     removed ones
      * @param rollback receives the operator's decision to accept a rollback
-     * @param generationControl knows the lives of stores
+     * @param generationControl knows the generations of nodes
      * @return the bound address, with the real port if the requested one was 0; fails when the address cannot be bound
      */
     public CompletionStage<InetSocketAddress> start(
@@ -129,7 +129,7 @@ public final class Internode implements AutoCloseable {
     }
 
     /**
-     * Keeps connections to the stores that share a partition with this one, and reports whether they can be reached.
+     * Keeps connections to the nodes that share a partition with this one, and reports whether they can be reached.
      * Others are dialled when there is something for them.
      */
     public void ringChanged(RingState newRing) {
@@ -167,7 +167,7 @@ public final class Internode implements AutoCloseable {
                 .or(() -> Optional.ofNullable(callers.get(diskId)).map(Caller::endpoint));
     }
 
-    /** The address that a store last called from, which may be newer than the one in DNS. */
+    /** The address that a node last called from, which may be newer than the one in DNS. */
     Optional<InetAddress> heardAt(DiskId diskId) {
         return Optional.ofNullable(callers.get(diskId)).flatMap(Caller::address);
     }

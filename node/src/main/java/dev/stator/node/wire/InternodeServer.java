@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The internode port, behind mutual TLS. ALPN chooses what a connection carries: frames of another store ({@code
+ * The internode port, behind mutual TLS. ALPN chooses what a connection carries: frames of another node ({@code
  * stator/1}) or the ring API ({@code http/1.1}, also without ALPN).
  */
 public final class InternodeServer {
@@ -123,7 +123,7 @@ public final class InternodeServer {
     }
 
     /**
-     * Closes a connection after any failure: the node continues, and the other store or the operator connects again.
+     * Closes a connection after any failure: the node continues, and the other node or the operator connects again.
      */
     public static void closeOn(Throwable cause, ChannelHandlerContext ctx) {
         Throwable root = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;

@@ -4,9 +4,9 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 
 /**
- * The identity of this node's store, which it sends in every handshake.
+ * The identity of this node, which it sends in every handshake.
  *
- * @param endpoint the address of this store, for peers whose ring does not contain it yet
+ * @param endpoint the address of this node, for peers whose ring does not contain it yet
  */
 public record LocalNode(String clusterId, DiskId id, Endpoint endpoint) {
     /**

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Encodes the messages that compare hash trees, by the conventions of {@link MessageCodec}. */
+/** Encodes the messages that compare Merkle trees, by the conventions of {@link MessageCodec}. */
 public final class MerkleCodec {
-    /** More than any answer has: the keys of the request, and as many again that only the answering store has. */
+    /** More than any answer has: the keys of the request, and as many again that only the answering node has. */
     private static final int DIFFERENCES_MAX = 4 * MerkleRequest.CompareKeys.KEYS_MAX;
 
     /** A step's code is its index: append only. */

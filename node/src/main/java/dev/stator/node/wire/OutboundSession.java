@@ -208,8 +208,8 @@ final class OutboundSession extends ByteToMessageDecoder {
     }
 
     /**
-     * Whether the called store is in the latest life that this node knows. If not, closes the connection; the store
-     * learns of its later life from the hello or the pings of this node.
+     * Whether the called node is in the latest generation that this node knows. If not, closes the connection; the node
+     * learns of its later generation from the hello or the pings of this node.
      */
     private boolean isLatestGeneration(ChannelHandlerContext ctx, SessionGenerations theirs) {
         SessionGenerations own = internode.generations(hello.to());

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One shard's connection to another store, and the messages that wait for it.
+ * One shard's connection to another node, and the messages that wait for it.
  *
  * <pre>
  * IDLE ── a message to send, or a neighbour ──▶ DIALLING ──▶ OPEN
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *   └── no message, and no neighbour ─────────── WAITING ◀─────┘
  * </pre>
  *
- * A neighbour shares a partition with this node. Another store is treated like one while it is out of reach.
+ * A neighbour shares a partition with this node. Another node is treated like one while it is out of reach.
  *
  * <p>A quiet connection is pinged rarely, since gossip finds dead nodes. A ping goes along with the first data after a
  * quiet period, and one follows in each period until the pong is there.
@@ -44,7 +44,7 @@ final class Peer implements DialTurns.Dialler {
     /** The limit for queued gossip and pings: some minutes of them, or a few whole member tables. */
     private static final int URGENT_BYTES_MAX = 1 << 20;
 
-    /** A longer dial is given up when its store calls this node meanwhile. */
+    /** A longer dial is given up when the peer calls this node meanwhile. */
     private static final int STUCK_MILLIS = 250;
 
     private static final int SLOW_TLS_MILLIS = 8_000;
@@ -66,7 +66,7 @@ final class Peer implements DialTurns.Dialler {
     private State state = State.IDLE;
     private boolean isNeighbour;
     private boolean awaitsTurn;
-    private @Nullable Boolean reported; // the last report to the node on whether this store can be reached
+    private @Nullable Boolean reported; // the last report to the node on whether the peer can be reached
     private final Outbox outbox = new Outbox();
     private @Nullable OutboundSession session;
     private @Nullable Future<?> timer; // for the end of the dial, or for the next dial
@@ -120,7 +120,7 @@ final class Peer implements DialTurns.Dialler {
         }
     }
 
-    /** Answers a question in place of the store, whose release does not know it. */
+    /** Answers a question in place of the peer, whose release does not know it. */
     private void refuse(Message message) {
         RequestId request = message instanceof Request ofKey ? ofKey.id() : ((PartitionRequest) message).id();
         Reply refused = new Reply.Refused(request, Reply.Reason.UNKNOWN_REQUEST, 0);
@@ -198,7 +198,7 @@ final class Peer implements DialTurns.Dialler {
         return session != null && session.isInHandshake();
     }
 
-    /** Finds out whether the store can be reached, unless a dial or a recent ping does so. */
+    /** Finds out whether the peer can be reached, unless a dial or a recent ping does so. */
     void check() {
         if (state == State.IDLE) {
             dial(false);
@@ -209,7 +209,7 @@ final class Peer implements DialTurns.Dialler {
     }
 
     /**
-     * The store has just called this node: dials at once, also in place of a dial that gets no answer, perhaps at an
+     * The peer has just called this node: dials at once, also in place of a dial that gets no answer, perhaps at an
      * old address.
      */
     void wakeUp() {
@@ -225,7 +225,7 @@ final class Peer implements DialTurns.Dialler {
         }
     }
 
-    /** @param hasCalled whether the store has just called, so that the address it called from is right */
+    /** @param hasCalled whether the peer has just called, so that the address it called from is right */
     private void dial(boolean hasCalled) {
         state = State.DIALLING;
         awaitsTurn = false;
@@ -280,7 +280,7 @@ final class Peer implements DialTurns.Dialler {
         });
     }
 
-    /** The store counts as out of reach now. A slow TLS handshake goes on, since a new one would be no quicker. */
+    /** The peer counts as out of reach now. A slow TLS handshake goes on, since a new one would be no quicker. */
     private void overdue() {
         if (isInHandshake()) {
             endAfter(SLOW_TLS_MILLIS);
@@ -390,7 +390,7 @@ final class Peer implements DialTurns.Dialler {
                 wire.count(WireEvent.IDLE_CLOSED);
             }
             close();
-            report(true); // gossip alone judges a store that is not dialled
+            report(true); // gossip alone judges a node that is not dialled
             return false;
         }
         if (++quietPeriods > 0 && session != null && (usedMillis >= pingedIfUsedSince || session.needsPing(now))) {

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One shard's outbound connections to the other stores, for requests and replies alike; the {@link InternodeServer}
- * accepts the inbound ones. All messages to one store in one turn of the loop leave as one write at the end of that
+ * One shard's outbound connections to the other nodes, for requests and replies alike; the {@link InternodeServer}
+ * accepts the inbound ones. All messages to one node in one turn of the loop leave as one write at the end of that
  * turn: one TLS record and one system call. All methods run on the shard's loop.
  */
 final class PeerConnections implements Network {
@@ -89,7 +89,7 @@ final class PeerConnections implements Network {
         return peers.computeIfAbsent(diskId, unknown -> new Peer(diskId, this, internode));
     }
 
-    /** Connects to these stores, stays connected, and reports to the node which of them can be reached. */
+    /** Connects to these nodes, stays connected, and reports to the node which of them can be reached. */
     void neighbours(Set<DiskId> disks) {
         if (!isClosed) {
             disks.forEach(this::peer);
@@ -108,7 +108,7 @@ final class PeerConnections implements Network {
         }
     }
 
-    /** The store has called this node, so it is alive: ends the wait for the next dial. */
+    /** The peer has called this node, so it is alive: ends the wait for the next dial. */
     void heardFrom(DiskId diskId) {
         Peer peer = peers.get(diskId);
         if (peer != null) {

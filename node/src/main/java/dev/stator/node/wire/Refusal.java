@@ -13,7 +13,7 @@ import java.util.Set;
  * Why a node refused a handshake or ended a session.
  *
  * @param detail for people
- * @param later with {@link Reason#LIFE}, the later life of the refused store; otherwise {@link Generation#UNKNOWN}
+ * @param later with {@link Reason#LIFE}, the later generation of the refused node; otherwise {@link Generation#UNKNOWN}
  */
 record Refusal(Reason reason, String detail, Generation later) {
     enum Reason {
@@ -48,8 +48,8 @@ record Refusal(Reason reason, String detail, Generation later) {
     /**
      * Why {@code self} refuses this hello; empty when it accepts.
      *
-     * @param removed the stores that the ring has removed
-     * @param generations the lives of both stores, as {@code self} knows them
+     * @param removed the nodes that the ring has removed
+     * @param generations the generations of both nodes, as {@code self} knows them
      */
     static Optional<Refusal> of(Hello hello, LocalNode self, Set<DiskId> removed, SessionGenerations generations) {
         if (!hello.clusterId().equals(self.clusterId())) {
@@ -72,7 +72,7 @@ record Refusal(Reason reason, String detail, Generation later) {
         return of(generations, hello.generations());
     }
 
-    /** Why a store that knows {@code lives} refuses one that knows {@code theirs}; empty when it accepts. */
+    /** Why a node that knows {@code generations} refuses one that knows {@code theirs}; empty when it accepts. */
     static Optional<Refusal> of(SessionGenerations generations, SessionGenerations theirs) {
         return generations
                 .refusal(theirs)

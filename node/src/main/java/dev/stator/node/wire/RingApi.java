@@ -30,9 +30,9 @@ import java.nio.charset.StandardCharsets;
  *
  * <ul>
  *   <li>{@code GET /v1/ring} returns the node's ring, encoded by {@link RingStateCodec}.
- *   <li>{@code PUT /v1/ring} publishes a ring, and returns the store's report to the planner of ring changes.
- *   <li>{@code PUT /v1/accept-rollback}, with the id of this node's store as its body, accepts that a store in doubt
- *       has lost writes. The process exits after the answer, and continues with that store when it starts again.
+ *   <li>{@code PUT /v1/ring} publishes a ring, and returns the node's report to the planner of ring changes.
+ *   <li>{@code PUT /v1/accept-rollback}, with this node's disk ID as its body, accepts that a quarantined node
+ *       has lost writes. The process exits after the answer, and continues with that disk when it starts again.
  * </ul>
  */
 final class RingApi extends SimpleChannelInboundHandler<FullHttpRequest> {

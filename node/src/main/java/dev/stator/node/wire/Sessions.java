@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The inbound connections, one per shard of each other store: a new one replaces the old one. Any thread. */
+/** The inbound connections, one per shard of each other node: a new one replaces the old one. Any thread. */
 final class Sessions {
     private record Caller(DiskId diskId, int shard) {}
 

@@ -25,19 +25,19 @@ public enum WireEvent {
     DISCONNECTED,
     DIAL_FAILED,
     PONG_MISSED,
-    /** An idle connection to a store that shares no partition was closed. */
+    /** An idle connection to a node that shares no partition was closed. */
     IDLE_CLOSED,
     /** A TLS handshake failed: no certificate, one of another authority, or no TLS at all. */
     TLS_FAILED,
     /** A handshake was refused, since its hello or certificate named another cluster. */
     REFUSED_CLUSTER,
     /**
-     * A handshake was refused, since it was for another store, or from one with this store's id: pods reuse addresses.
+     * A handshake was refused, since it was for another node, or from one with this node's id: pods reuse addresses.
      */
     REFUSED_STORE,
-    /** A handshake was refused, since the ring has removed the caller's store. */
+    /** A handshake was refused, since the ring has removed the caller's disk. */
     REFUSED_REMOVED,
-    /** A handshake was refused or a session ended, since a later life of the store is known. */
+    /** A handshake was refused or a session ended, since a later generation of the node is known. */
     REFUSED_LIFE,
     REFUSED_PROTOCOL
 }

@@ -10,11 +10,11 @@ import dev.stator.node.message.Message;
  *     senders retry. An empty queue accepts a message of any size
  * @param ringBytesMax the longest ring that the ring API accepts
  * @param pingMillis the time between two pings of a connection in use; two unanswered pings close it
- * @param dialMillis the time for TLS until a store counts as out of reach, and the limit for the hello
+ * @param dialMillis the time for TLS until a node counts as out of reach, and the limit for the hello
  * @param ageMillisMax the age limit of data messages (PROTOCOL rule 15), and of the silence before a hello
  * @param redialMillisMin the wait after the first failed dial; it doubles with each further one
  * @param redialMillisMax the longest wait between two dials of a member
- * @param idleMillisMax how long a connection to a store that shares no partition may be idle
+ * @param idleMillisMax how long a connection to a node that shares no partition may be idle
  */
 public record WireSettings(
         int frameBytesMax,

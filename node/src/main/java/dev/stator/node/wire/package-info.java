@@ -1,9 +1,10 @@
 /**
  * The internode port: frames over mutual TLS, the codec of messages, the handshake that proves the identity of both
- * stores, one outbound connection per peer and shard, and the ring API.
+ * nodes, one outbound connection per peer and shard, and the ring API.
  *
- * <p>This room knows Netty, and of the node only its messages and the interfaces that receive them. It decides nothing
- * about keys, quorums or rings: it drops messages that it cannot deliver in time, and the protocol rooms retry.
+ * <p>This package knows Netty, and of the node only its messages and the interfaces that receive them. It decides
+ * nothing about keys, quorums or rings: it drops messages that it cannot deliver in time, and the protocol packages
+ * retry.
  */
 @NullMarked
 package dev.stator.node.wire;

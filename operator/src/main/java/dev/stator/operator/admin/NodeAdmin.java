@@ -99,7 +99,7 @@ public final class NodeAdmin {
     }
 
     /**
-     * Returns the progress of the node's store with changes of the ring, by its report; empty if a part of that is
+     * Returns the progress of the node with changes of the ring, by its report; empty if a part of that is
      * missing.
      */
     public static Optional<DiskReport> diskReport(JsonNode status) {

@@ -41,7 +41,7 @@ public interface Nodes {
     Optional<RingState> ring(Address node, Access access);
 
     /**
-     * Lets a store in doubt serve with the data on its disk; the node records that and restarts. Returns the node's
+     * Lets a quarantined node serve with the data on its disk; the node records that and restarts. Returns the node's
      * error, if any.
      */
     Optional<String> acceptRollback(DiskId diskId, Address node, Access access);

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Sends rings to the internode port of a node, reads the ring that a node holds, and lets a store in doubt accept its
+ * Sends rings to the internode port of a node, reads the ring that a node holds, and lets a quarantined node accept its
  * disk. It uses mutual TLS with the operator's certificate, and checks that the node belongs to the cluster.
  */
 public final class RingPublisher {
@@ -94,8 +94,8 @@ public final class RingPublisher {
     }
 
     /**
-     * Blocks until the node has recorded that its store in doubt may serve with its data (PROTOCOL rule 20). Then the
-     * node restarts.
+     * Blocks until the node has recorded that it may leave quarantine and serve with its data (PROTOCOL rule 20). Then
+     * the node restarts.
      */
     public void acceptRollback(DiskId diskId, Node node) throws AdminException {
         byte[] id = diskId.toString().getBytes(StandardCharsets.US_ASCII);

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The stores that a person removes by force with the annotation {@value #ANNOTATION}, since their disks will not come
- * back. Its value lists ids of stores, separated by commas or blanks. The operator removes the annotation once the ring
- * has removed the stores: it is about these disks and no later ones.
+ * The disks that a person removes by force with the annotation {@value #ANNOTATION}, since they will not come
+ * back. Its value lists disk IDs, separated by commas or blanks. The operator removes the annotation once the ring
+ * has removed the disks: it is about these disks and no later ones.
  *
  * @param isSaid whether the resource has the annotation
- * @param pending stores that the ring has not removed yet
- * @param unknown parts of the value that are no id of a store of this ring
+ * @param pending disks that the ring has not removed yet
+ * @param unknown parts of the value that are no disk ID of this ring
  */
 public record ForcedRemoval(boolean isSaid, Set<DiskId> pending, List<String> unknown) {
     /** The annotation on the resource. */

@@ -22,7 +22,7 @@ final class Members {
         return present(ring).stream().map(Member::name).collect(Collectors.toSet());
     }
 
-    /** Returns the stores whose disks are gone, and whose replicas have not all been copied to other disks. */
+    /** Returns the members whose disks are gone, and whose replicas have not all been copied to other disks. */
     static List<Member> beingReplaced(RingState ring) {
         return ring.members().values().stream()
                 .filter(member ->

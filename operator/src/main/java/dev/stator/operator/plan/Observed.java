@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param reports of the nodes that answered, by name; those of {@link UnaffectedNodes} may be some seconds old
  * @param zones the failure domains in which nodes are now, by their names; each is a {@link dev.stator.ring.Location}
  * @param growable whether volumes of a storage class may grow, by its name
- * @param silent stores of the ring whose nodes have not answered for a while
+ * @param silent members of the ring whose nodes have not answered for a while
  */
 public record Observed(
         String clusterId,

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Says which nodes serve nothing because their disks went back in time (PROTOCOL rule 20), and what to do. An
- * acknowledged write is on W disks. So while fewer than W nodes are in doubt or missing, the others have every write,
- * and a node in doubt may start with an empty disk.
+ * acknowledged write is on W disks. So while fewer than W nodes are quarantined or missing, the others have every
+ * write, and a quarantined node may start with an empty disk.
  */
 final class QuarantinedNodes {
     /** Why a store is degraded whose disks went back in time. */

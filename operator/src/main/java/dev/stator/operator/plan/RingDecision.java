@@ -27,9 +27,9 @@ import java.util.TreeSet;
  * <ol>
  *   <li>Nodes hold a newer ring than the recorded one, another one of its epoch, or any ring while none is recorded.
  *       That happens with kept volumes, and when the ConfigMap was lost or set back. Their ring is taken over with the
- *       epoch after the highest, once every member reports its store.
- *   <li>There is no ring: the planner makes the first placement, epoch 1, once every store of every pool has reported
- *       its storeId. Over volumes of an earlier resource it does so only when a node has reported for each of them that
+ *       epoch after the highest, once every member reports its disk ID.
+ *   <li>There is no ring: the planner makes the first placement, epoch 1, once every node of every pool has reported
+ *       its disk ID. Over volumes of an earlier resource it does so only when a node has reported for each of them that
  *       it holds no ring.
  *   <li>Nodes hold two rings of one epoch: the operator waits for a person, since it cannot know which is right.
  *   <li>Otherwise {@link RingChange} decides the next step towards the nodes and weights in the resource, lost disks

@@ -50,7 +50,8 @@ final class RingTarget {
     }
 
     /**
-     * Returns the stores of leaving nodes that run on another disk. For nodes that stay, the planner finds them itself.
+     * Returns the disk IDs of leaving nodes that run on another disk. For nodes that stay, the planner finds them
+     * itself.
      */
     private static Set<DiskId> lost(Set<String> wanted, Observed seen, RingState ring) {
         Set<DiskId> reported =

@@ -12,17 +12,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Decides which stores in doubt go on with what their disks have (PROTOCOL rule 20), by the annotation {@value
+ * Decides which quarantined nodes go on with what their disks have (PROTOCOL rule 20), by the annotation {@value
  * #ANNOTATION} of a person:
  *
  * <ol>
- *   <li>Names of nodes and ids of stores in its value mean these stores. Any other value means all. A value that looks
- *       like a name and belongs to no store is a mistake, and must not mean all: the operator refuses it.
- *   <li>Stores that are meant and report that they are in doubt accept at once. Then the operator removes the
- *       annotation: it is about the doubt that the person saw, and no later one. Stores that have not reported are
+ *   <li>Names of nodes and disk IDs in its value mean these disks. Any other value means all. A value that looks
+ *       like a name and belongs to no disk is a mistake, and must not mean all: the operator refuses it.
+ *   <li>Disks that are meant and report that they are quarantined accept at once. Then the operator removes the
+ *       annotation: it is about the quarantine that the person saw, and no later one. Disks that have not reported are
  *       passed over, and an event names them.
- *   <li>If none of them is in doubt, the annotation waits for those that have not reported. If all have, the operator
- *       refuses it.
+ *   <li>If none of them is quarantined, the annotation waits for those that have not reported. If all have, the
+ *       operator refuses it.
  * </ol>
  */
 public sealed interface RollbackDecision {
@@ -32,24 +32,24 @@ public sealed interface RollbackDecision {
     /** Commas or blanks separate the parts of a list. */
     Pattern SEPARATOR = Pattern.compile("[,\\s]+");
 
-    /** The name of a node of any store, or the id of any store. */
+    /** The name of a node of any store, or any disk ID. */
     Pattern NAME = Pattern.compile("[a-z][a-z0-9-]*-[a-z][a-z0-9]*-[0-9]+|[0-9a-f]{32}");
 
     /** The resource has no such annotation. */
     record None() implements RollbackDecision {}
 
     /**
-     * These stores accept, and then the annotation is removed.
+     * These disks accept, and then the annotation is removed.
      *
      * @param disks by the name of the node that reports it
-     * @param passedOver other stores that the annotation means, each with the reason why it does not accept
+     * @param passedOver other disks that the annotation means, each with the reason why it does not accept
      */
     record Accept(SortedMap<String, DiskId> disks, List<String> passedOver) implements RollbackDecision {}
 
-    /** Some stores have not reported yet. */
+    /** Some nodes have not reported yet. */
     record Wait(Hold hold) implements RollbackDecision {}
 
-    /** The annotation means no store in doubt, and is removed. */
+    /** The annotation means no quarantined node, and is removed. */
     record Refuse(String why) implements RollbackDecision {}
 
     static RollbackDecision decide(KeyValueStore store, Observed seen) {
@@ -80,7 +80,7 @@ public sealed interface RollbackDecision {
         return meant.isEmpty() ? about(List.copyOf(nodes.keySet()), false, seen) : about(meant, true, seen);
     }
 
-    /** Returns all nodes by name, missing ones included, with the store that each has or should have. */
+    /** Returns all nodes by name, missing ones included, with the disk ID that each has or should have. */
     private static SortedMap<String, Optional<DiskId>> nodes(Observed seen) {
         SortedMap<String, Optional<DiskId>> nodes = new TreeMap<>();
         seen.pods().keySet().forEach(name -> nodes.put(name, Optional.empty()));

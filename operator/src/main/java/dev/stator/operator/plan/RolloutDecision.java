@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *   <li>Outdated pods that are not ready serve no request. They are replaced first, whatever state the others are in,
  *       so that a template whose pods do not start can be corrected.
  *   <li>Other outdated pods are replaced only when the pods of all members are ready, the ring is published and
- *       stable, and every member reports that ring and the store that it names. The highest ordinal is the first, as
+ *       stable, and every member reports that ring and the disk ID that it names. The highest ordinal is the first, as
  *       with Kubernetes.
  *   <li>They also wait until the owners of each partition reach each other, since nodes may still dial the old address
  *       of a new pod.

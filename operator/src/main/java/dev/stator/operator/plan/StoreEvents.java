@@ -68,7 +68,7 @@ public final class StoreEvents {
                         + " with the newest template, " + (replace.left() - pods.size()) + " to follow");
     }
 
-    /** Describes a store in doubt that serves again at a person's request. */
+    /** Describes a quarantined node that serves again at a person's request. */
     public static Event rollbackAccepted(String node, DiskId diskId) {
         return Event.normal(
                 "RollbackAccepted",
@@ -102,7 +102,7 @@ public final class StoreEvents {
         return Event.warning("RollbackNotTold", complaint + "; the operator tries again");
     }
 
-    /** @param why the stores that do not accept, each with the reason */
+    /** @param why the nodes that do not accept, each with the reason */
     public static Event rollbackNotAccepted(String why) {
         return Event.warning(
                 "RollbackNotAccepted", why + "; the annotation " + RollbackDecision.ANNOTATION + " is removed");

@@ -56,7 +56,7 @@ final class AnnotationRequests {
 
     /**
      * Tells the nodes first, and removes the annotation then. If the operator is killed in between, the next one finds
-     * the nodes no longer in doubt, or tells them once more, which is harmless.
+     * the nodes no longer quarantined, or tells them once more, which is harmless.
      */
     private boolean answer(RollbackDecision rollback, List<Pod> pods, Nodes.Access access) {
         if (rollback instanceof RollbackDecision.Accept accept) {

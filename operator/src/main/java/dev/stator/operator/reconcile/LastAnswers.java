@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers when each store answered last, and what. So it knows which stores are silent and which missed one question.
+ * Remembers when each node answered last, and what. So it knows which nodes are silent and which missed one question.
  * All is in memory only: an operator that has just started counts from zero, which only delays a change. Passes of
  * several threads call it.
  */

@@ -4,13 +4,13 @@ import dev.stator.ring.RingEpoch;
 import java.util.Set;
 
 /**
- * The report of a store, from {@code /status} or the answer to {@code PUT /v1/ring}. A store that does not answer, or
+ * The report of a node, from {@code /status} or the answer to {@code PUT /v1/ring}. A node that does not answer, or
  * whose answer lacks a field, has no report, and has proven nothing.
  *
- * @param settled the newest ring epoch that the store has settled (PROTOCOL §3); NONE where there is none
- * @param unfilled the partitions that the store is joining at that epoch and has not filled
- * @param sealed whether the store owns no partition and accepts no more writes
- * @param hints the number of hints that the store keeps for others
+ * @param settled the newest ring epoch that the node has settled (PROTOCOL §3); NONE where there is none
+ * @param unfilled the partitions that the node is joining at that epoch and has not filled
+ * @param sealed whether the node owns no partition and accepts no more writes
+ * @param hints the number of hints that the node keeps for others
  * @param quarantined whether the disk seems older than peers remember it (PROTOCOL rule 20)
  * @param disk the state of its disk space
  */
@@ -33,12 +33,12 @@ public record DiskReport(
         }
     }
 
-    /** Returns whether the store may be a source or a receiver of moves. */
+    /** Returns whether the node may be a source or a receiver of moves. */
     boolean isTrusted() {
         return !quarantined && disk != Disk.IN_DOUBT;
     }
 
-    /** Returns whether the store may get partitions: from {@code FILLING} on it accepts none. */
+    /** Returns whether the node may get partitions: from {@code FILLING} on it accepts none. */
     boolean hasRoom() {
         return disk == Disk.OK;
     }

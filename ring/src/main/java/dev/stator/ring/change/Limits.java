@@ -5,10 +5,10 @@ package dev.stator.ring.change;
  *
  * @param readQuorum R
  * @param writeQuorum W
- * @param maxConcurrentTransfers how many partitions one store copies at a time
+ * @param maxConcurrentTransfers how many partitions one node copies at a time
  */
 public record Limits(int readQuorum, int writeQuorum, int maxConcurrentTransfers) {
-    /** How many partitions one store may be joining at a time. The node itself limits how many it fills at once. */
+    /** How many partitions one node may be joining at a time. The node itself limits how many it fills at once. */
     private static final int JOINING_PARTITIONS_MAX = 64;
 
     public Limits(int readQuorum, int writeQuorum) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Answers what each store can do in moves, by the members and its own report. A removed store takes part in nothing,
- * even if it reports. A store without a report has proven nothing.
+ * Answers what each node can do in moves, by the members and its own report. A removed node takes part in nothing,
+ * even if it reports. A node without a report has proven nothing.
  */
 final class MoveReadiness {
     private final RingState ring;
@@ -51,7 +51,7 @@ final class MoveReadiness {
         return removed.contains(diskId);
     }
 
-    /** Returns whether the store is being removed because its disk is gone, so that it cannot answer. */
+    /** Returns whether the node is being removed because its disk is gone, so that it cannot answer. */
     boolean isGone(DiskId diskId) {
         return gone.contains(diskId);
     }
@@ -61,7 +61,7 @@ final class MoveReadiness {
         return member != null && member.state() == Member.State.ACTIVE && !isRemoved(diskId);
     }
 
-    /** Returns whether the store has the recorded ring and no pending write of an earlier one. */
+    /** Returns whether the node has the recorded ring and no pending write of an earlier one. */
     boolean hasSettled(DiskId diskId) {
         return ring.members().containsKey(diskId)
                 && trusted(diskId)
@@ -69,7 +69,7 @@ final class MoveReadiness {
                         .isPresent();
     }
 
-    /** Returns whether the store has filled this partition, which it is joining. */
+    /** Returns whether the node has filled this partition, which it is joining. */
     boolean isFilled(DiskId diskId, int partition) {
         return hasSettled(diskId)
                 && trusted(diskId)
@@ -92,14 +92,14 @@ final class MoveReadiness {
         return members.containsKey(diskId);
     }
 
-    /** Returns whether the store will not be able to take replicas soon. */
+    /** Returns whether the node will not be able to take replicas soon. */
     boolean isAbsent(DiskId diskId) {
         return !isMember(diskId)
                 || isGivenUp(diskId)
                 || trusted(diskId).filter(report -> !report.hasRoom()).isPresent();
     }
 
-    /** Returns whether moves no longer wait for the store. */
+    /** Returns whether moves no longer wait for the node. */
     private boolean isGivenUp(DiskId diskId) {
         return isRemoved(diskId) || isQuarantined(diskId) || (silent.contains(diskId) && !reports.containsKey(diskId));
     }
@@ -115,7 +115,7 @@ final class MoveReadiness {
                         < sourcesNeeded(owners, from);
     }
 
-    /** Returns the store that keeps a move from beginning, with the reason; empty if the sources are ready. */
+    /** Returns the node that keeps a move from beginning, with the reason; empty if the sources are ready. */
     Optional<Blocked> blockedSource(List<DiskId> owners, DiskId from) {
         List<DiskId> sources = sources(owners, from);
         long answering =
@@ -130,7 +130,7 @@ final class MoveReadiness {
         return Optional.of(new Blocked(whyNot(missing), missing));
     }
 
-    /** Returns the reason why this store can take no partition now; empty if it can. */
+    /** Returns the reason why this node can take no partition now; empty if it can. */
     Optional<Blocked> blockedReceiver(DiskId to) {
         if (!hasSettled(to)) {
             return Optional.of(new Blocked(whyNot(to), to));
@@ -140,10 +140,10 @@ final class MoveReadiness {
                 : Optional.of(new Blocked(Obstacle.Reason.DISK_FILLING, to));
     }
 
-    /** A store that others wait for. */
+    /** A node that others wait for. */
     record Blocked(Obstacle.Reason reason, DiskId diskId) {}
 
-    /** Returns the reason why a store has not settled the ring. */
+    /** Returns the reason why a node has not settled the ring. */
     Obstacle.Reason whyNot(DiskId diskId) {
         if (isQuarantined(diskId)) {
             return Obstacle.Reason.STORE_IN_DOUBT;

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Begins moves towards a planned table: at most one per partition, and a limited number per receiving store. Replicas
- * of removed stores come first, since their partitions lack a copy.
+ * Begins moves towards a planned table: at most one per partition, and a limited number per receiving node. Replicas
+ * of removed nodes come first, since their partitions lack a copy.
  *
- * <p>A store copies {@link Limits#maxConcurrentTransfers} partitions at a time. While partitions are small, it fills
+ * <p>A node copies {@link Limits#maxConcurrentTransfers} partitions at a time. While partitions are small, it fills
  * them faster than rings follow each other. So the more it has filled since the last ring, the more moves begin at
  * once.
  *
@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * over hosts and zones.
  */
 final class NewMoves {
-    /** How many moves a store may have begun. Writes go to one more owner meanwhile. */
+    /** How many moves a node may have begun. Writes go to one more owner meanwhile. */
     private static final int WAITING_MAX = 64;
 
     private final List<Placement> before;
@@ -146,14 +146,14 @@ final class NewMoves {
     }
 
     /**
-     * Returns whether the replica should go to another store if its receiver is absent. A lost replica always should. A
-     * leaving store waits for nodes that have never joined, since the other nodes may lack the space.
+     * Returns whether the replica should go to another node if its receiver is absent. A lost replica always should. A
+     * leaving node waits for nodes that have never joined, since the other nodes may lack the space.
      */
     private boolean isUrgent(Placement.Move move) {
         return readiness.isRemoved(move.from()) || (!readiness.isActive(move.from()) && readiness.isMember(move.to()));
     }
 
-    /** Returns the stores that cannot take the replicas that must leave their owners now. */
+    /** Returns the nodes that cannot take the replicas that must leave their owners now. */
     Set<DiskId> absentReceivers() {
         return absent;
     }

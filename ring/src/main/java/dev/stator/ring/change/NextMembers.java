@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Decides the members of the next ring, in this order:
  *
  * <ol>
- *   <li>Stores whose disks are gone are removed for good, unless a partition would lose its last owner.
+ *   <li>Members whose disks are gone are removed for good, unless a partition would lose its last owner.
  *   <li>Wanted nodes join or come back, and take their weights, zones and addresses from the target.
  *   <li>Members that are no longer wanted, or have no weight, are LEAVING, if enough nodes stay.
  *   <li>LEAVING members that own nothing have LEFT when they have proven it: sealed, and no hints left. Those without a
@@ -76,7 +76,7 @@ final class NextMembers {
         return removed;
     }
 
-    /** Returns the stores that are removed by this decision because their disks are gone. */
+    /** Returns the members that are removed by this decision because their disks are gone. */
     SortedSet<DiskId> gone() {
         return gone;
     }
@@ -121,7 +121,7 @@ final class NextMembers {
         return changes;
     }
 
-    /** Returns the number of stores that should own partitions. */
+    /** Returns the number of members that should own partitions. */
     int active() {
         return (int) members.values().stream().filter(this::isActive).count();
     }
@@ -180,7 +180,7 @@ final class NextMembers {
                 && !reported.contains(member.id());
     }
 
-    /** Returns the lost stores that are the last ones with the data of some partition. */
+    /** Returns the lost disks that are the last ones with the data of some partition. */
     private Set<DiskId> lastOwners(Set<DiskId> lost) {
         Set<DiskId> last = new TreeSet<>();
         int partitions = 0;

@@ -22,7 +22,7 @@ import java.util.Set;
  *   <li>{@link PlacementPlanner}: the table for these members and for wanted nodes that have not joined yet. A begun
  *       move counts as made.
  *   <li>A move that has just begun, and whose receiver the table does not want, goes back if its owner stays.
- *   <li>{@link NewMoves}: new moves towards the table. Replicas that must leave their stores do not wait for a receiver
+ *   <li>{@link NewMoves}: new moves towards the table. Replicas that must leave their nodes do not wait for a receiver
  *       that is out of reach: another table, without it, names another one.
  *   <li>Once no replica has to move, the owners are put into the table's order, which moves no data.
  * </ol>
@@ -110,7 +110,7 @@ final class NextRing {
                 nextMembers.removed());
     }
 
-    /** @param without stores that get no share */
+    /** @param without nodes that get no share */
     private Plan plan(NextMembers nextMembers, List<Placement> placements, Set<DiskId> without) {
         PlanRequest present = PlanRequest.from(ringOf(nextMembers, placements));
         List<WeightedDisk> disks = new ArrayList<>(present.disks());

@@ -5,9 +5,9 @@ public record Obstacle(Reason reason, String message) {
 
     /** The kinds of obstacles, the most urgent first. */
     public enum Reason {
-        /** A store has settled a newer ring than the recorded one. */
+        /** A node has settled a newer ring than the recorded one. */
         RING_IS_OLD(true),
-        /** Two nodes report one store. */
+        /** Two nodes report one disk ID. */
         STORE_TWICE(true),
         /** The disks of all owners of a partition are gone. */
         DATA_LOST(true),
@@ -17,17 +17,17 @@ public record Obstacle(Reason reason, String message) {
         DISK_EXCHANGED(true),
         /** There are fewer nodes than each partition has owners. */
         TOO_FEW_STORES(true),
-        /** A store that must give or take replicas is in doubt. */
+        /** A node that must give or take replicas is quarantined. */
         STORE_IN_DOUBT(true),
-        /** The disk of a store that must take replicas is filling up. */
+        /** The disk of a node that must take replicas is filling up. */
         DISK_FILLING(true),
-        /** A store that must give or take replicas does not answer. */
+        /** A node that must give or take replicas does not answer. */
         STORE_SILENT(false),
-        /** A new node has not reported its storeId yet. */
+        /** A new node has not reported its disk ID yet. */
         STORES_NOT_REPORTED(false),
-        /** A leaving store still has to deliver hints or to seal itself. */
+        /** A leaving node still has to deliver hints or to seal itself. */
         STORE_LEAVING(false),
-        /** A store that takes part in a move has not settled the newest ring. */
+        /** A node that takes part in a move has not settled the newest ring. */
         STORE_BEHIND(false),
         /** Replicas are being copied. */
         MOVING(false);

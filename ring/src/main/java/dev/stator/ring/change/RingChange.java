@@ -9,7 +9,7 @@ import java.util.Set;
 /** The next step of a ring change. */
 public sealed interface RingChange {
 
-    /** A move that has just begun does not wait longer than this for a store that does not answer. */
+    /** A move that has just begun does not wait longer than this for a node that does not answer. */
     int SILENT_SECONDS = 30;
 
     /**
@@ -53,9 +53,9 @@ public sealed interface RingChange {
      * Decides the next ring. Pure: any driver may call it at any time.
      *
      * @param ring the newest recorded ring
-     * @param reports the reports by store, each fetched after {@code ring} was recorded. A store without a report has
+     * @param reports the reports by node, each fetched after {@code ring} was recorded. A node without a report has
      *     proven nothing
-     * @param silent stores that have not answered for {@value #SILENT_SECONDS} seconds
+     * @param silent nodes that have not answered for {@value #SILENT_SECONDS} seconds
      */
     static RingChange next(
             RingState ring, Target target, Map<DiskId, DiskReport> reports, Set<DiskId> silent, Limits limits) {

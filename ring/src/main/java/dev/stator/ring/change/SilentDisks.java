@@ -10,13 +10,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Remembers when each store of one ring answered last. One thread at a time. */
+/** Remembers when each node of one ring answered last. One thread at a time. */
 public final class SilentDisks {
     private static final Duration SILENT = Duration.ofSeconds(RingChange.SILENT_SECONDS);
 
     private final Map<DiskId, Instant> heard = new HashMap<>();
 
-    /** Returns the stores that have not answered for a while. One that never answered counts from now on. */
+    /** Returns the nodes that have not answered for a while. One that never answered counts from now on. */
     public Set<DiskId> of(RingState ring, Collection<DiskId> answering, Instant now) {
         answering.forEach(diskId -> heard.put(diskId, now));
         heard.keySet().retainAll(ring.members().keySet());

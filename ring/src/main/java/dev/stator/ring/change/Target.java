@@ -12,9 +12,9 @@ import java.util.Set;
  * <p>A disk whose node reports a new one need not be listed here: {@link RingChange} detects that by itself.
  *
  * @param nodes all wanted nodes; a member that is not among them leaves
- * @param lost stores whose process and disk are certainly gone. A lost store stays in the ring while it is the last
+ * @param lost members whose process and disk are certainly gone. A lost member stays in the ring while it is the last
  *     owner of a partition
- * @param forced stores that a person removes by force: a partition without another owner starts empty
+ * @param forced members that a person removes by force: a partition without another owner starts empty
  */
 public record Target(List<Node> nodes, Set<DiskId> lost, Set<DiskId> forced) {
 
@@ -28,7 +28,7 @@ public record Target(List<Node> nodes, Set<DiskId> lost, Set<DiskId> forced) {
      */
     public record Node(String name, int weight, Optional<Disk> disk) {}
 
-    /** The store that a running node reports, and where the node is. */
+    /** The disk that a running node reports, and where the node is. */
     public record Disk(DiskId diskId, String zone, Endpoint endpoint) {}
 
     public Target {

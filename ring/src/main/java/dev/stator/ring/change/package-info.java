@@ -3,7 +3,7 @@
  * lost disk is replaced (PROTOCOL §3).
  *
  * <p>{@link dev.stator.ring.change.RingChange#next} decides the next ring from the ring as it is, the {@link
- * dev.stator.ring.change.Target} and what the stores {@link dev.stator.ring.change.DiskReport report}. It keeps
+ * dev.stator.ring.change.Target} and what the nodes {@link dev.stator.ring.change.DiskReport report}. It keeps
  * nothing between two calls, so a driver may fail at any point, and another may continue.
  *
  * <p>A driver, be it the operator or the supervisor of a local cluster, repeats this:
@@ -17,17 +17,17 @@
  *       next reports. If the ring cannot be recorded, no node may get it: begin again.
  *   <li>On {@code Hold}: show the obstacles and the progress, send the recorded ring to nodes that have an older one,
  *       and repeat soon.
- *   <li>On {@code Done}: repeat when the target changes or a node reports another store.
+ *   <li>On {@code Done}: repeat when the target changes or a node reports another disk ID.
  * </ol>
  *
  * <p>Duties of a driver:
  *
  * <ul>
- *   <li>A wanted node starts before it joins, since the node itself creates its storeId. It serves no requests until it
+ *   <li>A wanted node starts before it joins, since the node itself creates its disk ID. It serves no requests until it
  *       is a member.
  *   <li>A node that is no longer wanted runs on until its member has LEFT. Then it may be stopped: one node at a time,
  *       and only if the newest recorded ring still says LEFT. Its disk may be deleted only after that.
- *   <li>{@code silent} needs a clock: the time since each store's last answer. A new driver starts to count from zero,
+ *   <li>{@code silent} needs a clock: the time since each node's last answer. A new driver starts to count from zero,
  *       which only delays a change.
  *   <li>{@code lost} needs proof: process and disk are gone. {@code forced} comes from a person and is shown as a
  *       warning, since partitions without another owner start empty.
@@ -36,7 +36,7 @@
  * </ul>
  *
  * <p>The operator asks where its {@code RingDecision} finds that all nodes have the recorded ring, and where a member
- * reports another store. The local cluster asks in a loop of its supervisor.
+ * reports another disk ID. The local cluster asks in a loop of its supervisor.
  *
  * <p>This package knows nothing of time, of how reports are fetched, or of how a ring is recorded and published.
  */

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Numbers the stores of a request: nodes 0..size-1 in the order of their ids, zones in the order of their names. So the
- * plan does not depend on the order in which the stores are listed.
+ * Numbers the nodes of a request: nodes 0..size-1 in the order of their ids, zones in the order of their names. So the
+ * plan does not depend on the order in which the nodes are listed.
  *
  * <p>The owners of a partition are on different hosts. Fewer hosts than N cannot give that: then each host counts as a
  * zone of its own, and each node as a host.
@@ -107,7 +107,7 @@ final class Cluster {
         return disks.get(node).diskId();
     }
 
-    /** Returns the number of a store, or -1 if the store is not in this cluster. */
+    /** Returns the number of a node, or -1 if the node is not in this cluster. */
     int number(DiskId disk) {
         return numbers.getOrDefault(disk, -1);
     }

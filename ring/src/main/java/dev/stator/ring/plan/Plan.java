@@ -13,8 +13,8 @@ import java.util.Set;
  *
  * @param factor N
  * @param table the owners per partition, the first coordinates
- * @param shares the load and quota of each store, in the order of ids
- * @param moves the replicas that must be copied to another store; all replicas in a first placement
+ * @param shares the load and quota of each node, in the order of ids
+ * @param moves the replicas that must be copied to another node; all replicas in a first placement
  * @param lowerBound the fewest moves that any table within these quotas and the spread takes, as the costs of the
  *     repair paths prove; {@code moves} is counted in the table
  * @param zoneViolations partitions whose owners are not spread over the zones as they should be; counted in the table,
@@ -31,7 +31,7 @@ public record Plan(
         int nodeViolations) {
 
     /**
-     * The load of one store.
+     * The load of one node.
      *
      * @param quota the replicas it should hold: by weight, as far as zones allow; with a fraction
      * @param load the replicas it holds in the table

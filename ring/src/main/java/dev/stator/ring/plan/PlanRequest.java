@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The input of the planner: the stores that should own partitions, N, Q, and the present table.
+ * The input of the planner: the nodes that should own partitions, N, Q, and the present table.
  *
- * @param factor N, the owners of every partition; there must be at least as many stores
+ * @param factor N, the owners of every partition; there must be at least as many nodes
  * @param present the owners per partition, or an empty list where nothing is placed yet. It may break every rule: name
- *     stores that are gone, or put two owners into one zone
+ *     nodes that are gone, or put two owners into one zone
  */
 public record PlanRequest(List<WeightedDisk> disks, int factor, int partitions, List<List<DiskId>> present) {
     public static final int MAX_PARTITIONS = 1 << 20;

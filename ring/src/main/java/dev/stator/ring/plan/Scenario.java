@@ -71,7 +71,7 @@ public record Scenario(String name, int factor, int partitions, List<Step> steps
         }
     }
 
-    /** Makes a storeId for each node, from the rank of its name among all names. */
+    /** Makes a disk ID for each node, from the rank of its name among all names. */
     private static Map<String, DiskId> ids(List<Step> steps) {
         Set<String> names = new TreeSet<>();
         for (Step step : steps) {
@@ -91,7 +91,7 @@ public record Scenario(String name, int factor, int partitions, List<Step> steps
             if (id == null) {
                 throw new IllegalStateException("no id for " + node.name());
             }
-            if (node.weight() < 1 || node.weight() > Member.MAX_WEIGHT) { // WeightedDisk would report the storeId
+            if (node.weight() < 1 || node.weight() > Member.MAX_WEIGHT) { // WeightedDisk would report the disk ID
                 throw new IllegalArgumentException(
                         node.name() + ": the weight must be 1.." + Member.MAX_WEIGHT + ", not " + node.weight());
             }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Computes the target and actual share of each store in all N·Q replicas. The shares sum to 1. */
+/** Computes the target and actual share of each node in all N·Q replicas. The shares sum to 1. */
 public final class Shares {
     private Shares() {}
 

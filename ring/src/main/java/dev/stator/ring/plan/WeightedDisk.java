@@ -3,7 +3,7 @@ package dev.stator.ring.plan;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 
-/** A store as the planner sees it: its failure domain, and its capacity relative to other stores. */
+/** A node as the planner sees it: its failure domain, and its capacity relative to other nodes. */
 public record WeightedDisk(DiskId diskId, String zone, int weight) {
     public WeightedDisk {
         if (zone.isEmpty()) {

@@ -1,5 +1,5 @@
 /**
- * The placement planner: which stores own which partitions.
+ * The placement planner: which nodes own which partitions.
  *
  * <p>The promises of a plan, and the classes that keep them:
  *
@@ -7,11 +7,11 @@
  *   <li>The N owners of a partition are on distinct hosts in distinct zones; with fewer than N zones, as evenly spread
  *       as can be: {@link dev.stator.ring.plan.ZoneLimits}. {@link dev.stator.ring.plan.Cluster} says what holds with
  *       fewer than N hosts.
- *   <li>Every store holds its quota, rounded down or up. The quota is its weighted share, as far as (a) allows it:
+ *   <li>Every node holds its quota, rounded down or up. The quota is its weighted share, as far as (a) allows it:
  *       {@link dev.stator.ring.plan.Quotas}, {@link dev.stator.ring.plan.Rounding}.
  *   <li>No plan that keeps (a) and (b) moves fewer replicas: {@link dev.stator.ring.plan.KeptOwners}, {@link
  *       dev.stator.ring.plan.DirectAssignment}, {@link dev.stator.ring.plan.RepairPaths}.
- *   <li>Stores coordinate requests in proportion to their weights: {@link dev.stator.ring.plan.FirstOwners}.
+ *   <li>Nodes coordinate requests in proportion to their weights: {@link dev.stator.ring.plan.FirstOwners}.
  *   <li>Equal requests give equal plans: {@link dev.stator.ring.plan.HashedChoice} replaces random numbers.
  * </ol>
  *
