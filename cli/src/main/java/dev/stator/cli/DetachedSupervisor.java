@@ -90,7 +90,7 @@ final class DetachedSupervisor {
         command.addAll(program.javaOptions());
         command.addAll(options.javaOptions(StartOptions.SUPERVISOR_JAVA_OPTS));
         command.addAll(List.of(
-                Main.class.getName(),
+                "dev.stator.cli.Main",
                 "supervise",
                 "--data",
                 directory.root().toAbsolutePath().toString(),

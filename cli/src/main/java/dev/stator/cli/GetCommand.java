@@ -53,6 +53,9 @@ import picocli.CommandLine.Parameters;
             "  stator put cart 'milk, tea' --context \"$(stator get cart --context)\""
         })
 final class GetCommand extends Subcommand {
+    static final int NOT_FOUND = 4;
+    static final int SEVERAL = 5;
+
     private static final long HELD_BYTES_MAX = 64 << 20;
 
     @Parameters(arity = "1..*", paramLabel = "KEY", description = "The key, 1 to 1024 bytes.")
@@ -136,7 +139,7 @@ final class GetCommand extends Subcommand {
             return 0;
         } else if (result instanceof ReadResult.Siblings siblings) {
             print(key, json(siblings), siblings.context());
-            return Main.SEVERAL;
+            return SEVERAL;
         } else if (result instanceof ReadResult.NotFound missing) {
             if (showsContext) {
                 terminal().out().println(missing.context());
@@ -146,7 +149,7 @@ final class GetCommand extends Subcommand {
                     .err()
                     .println("stator: " + PrintableText.quoted(key)
                             + (missing.deleted() ? " was deleted" : " has no value"));
-            return Main.NOT_FOUND;
+            return NOT_FOUND;
         } else if (result instanceof ReadResult.Failed failed) {
             throw new Failure((isOfSeveral() ? PrintableText.quoted(key) + ": " : "") + failed.reason());
         }

@@ -1,5 +1,6 @@
 package dev.stator.cli;
 
+import java.util.function.Supplier;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "stator",
         description = "A leaderless, replicated key-value store: runs a local cluster, and is a client for any store.",
         mixinStandardHelpOptions = true,
-        versionProvider = Main.Version.class,
+        versionProvider = Subcommand.Version.class,
         footer = {
             "",
             "Start here:",
@@ -35,11 +36,9 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 success, 1 failure, 2 wrong usage; for 'get' also 4 no",
             "value, 5 several versions. Errors are one line on standard error."
         })
-public final class Main implements Callable<Integer> {
+public final class Main implements Callable<Integer>, Supplier<Terminal> {
     static final int FAILED = 1;
     static final int MISUSED = 2;
-    static final int NOT_FOUND = 4;
-    static final int SEVERAL = 5;
 
     /** In the order of the help. */
     private static final List<String> COMMANDS =
@@ -56,7 +55,8 @@ public final class Main implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    Terminal terminal() {
+    @Override
+    public Terminal get() {
         return terminal;
     }
 
@@ -190,13 +190,5 @@ public final class Main implements Callable<Integer> {
     public Integer call() {
         own.commandLine().usage(terminal.out());
         return 0;
-    }
-
-    static final class Version implements CommandLine.IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            String version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"stator " + (version == null ? "development" : version)};
-        }
     }
 }

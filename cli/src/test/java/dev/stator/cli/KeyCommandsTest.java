@@ -118,14 +118,14 @@ class KeyCommandsTest {
     @Test
     void aKeyWithoutValueEndsWithFour() {
         store.answers(404, PROBLEM, "{}");
-        Called never = Called.with(store.called("get", "cart")).isError(Main.NOT_FOUND);
+        Called never = Called.with(store.called("get", "cart")).isError(GetCommand.NOT_FOUND);
         assertThat(never.out()).isEmpty();
         never.says("'cart' has no value");
 
         store.answers(404, PROBLEM, "{\"deleted\":true}");
-        Called.with(store.called("get", "cart")).isError(Main.NOT_FOUND).says("'cart' was deleted");
+        Called.with(store.called("get", "cart")).isError(GetCommand.NOT_FOUND).says("'cart' was deleted");
 
-        Called context = Called.with(store.called("get", "cart", "--context")).isError(Main.NOT_FOUND);
+        Called context = Called.with(store.called("get", "cart", "--context")).isError(GetCommand.NOT_FOUND);
         assertThat(context.out()).isEqualTo("seen\n");
     }
 
@@ -135,11 +135,11 @@ class KeyCommandsTest {
 
         Called siblings = Called.with(store.called("get", "cart"));
 
-        assertThat(siblings.exit()).isEqualTo(Main.SEVERAL);
+        assertThat(siblings.exit()).isEqualTo(GetCommand.SEVERAL);
         assertThat(siblings.err()).isEmpty();
         assertThat(siblings.out()).isEqualTo(SIBLINGS + "\n");
         Called context = Called.with(store.called("get", "cart", "--context"));
-        assertThat(context.exit()).isEqualTo(Main.SEVERAL);
+        assertThat(context.exit()).isEqualTo(GetCommand.SEVERAL);
         assertThat(context.out()).isEqualTo("seen\n");
     }
 
@@ -191,11 +191,11 @@ class KeyCommandsTest {
         store.answers(404, PROBLEM, "{}");
         Called none = Called.with(store.called("get", "a", "b"));
         assertThat(none)
-                .isEqualTo(new Called(Main.NOT_FOUND, "", "stator: 'a' has no value\nstator: 'b' has no value\n"));
+                .isEqualTo(new Called(GetCommand.NOT_FOUND, "", "stator: 'a' has no value\nstator: 'b' has no value\n"));
 
         store.answers(300, JSON, SIBLINGS);
         Called siblings = Called.with(store.called("get", "a", "b"));
-        assertThat(siblings.exit()).isEqualTo(Main.SEVERAL);
+        assertThat(siblings.exit()).isEqualTo(GetCommand.SEVERAL);
         assertThat(siblings.out()).isEqualTo("a\t" + SIBLINGS + "\nb\t" + SIBLINGS + "\n");
 
         store.answers(400, PROBLEM, "{\"detail\":\"no\"}");

@@ -43,7 +43,7 @@ public final class AdminServer {
                         LatencyHistory.SAMPLE_SECONDS,
                         TimeUnit.SECONDS);
         Resources pages = new AdminPages(status, registry, data, store.version(), console);
-        ExchangeHandler.Budgets budgets = ExchangeHandler.Budgets.of(limits, telemetry);
+        ExchangeHandler.Budgets budgets = limits.budgets(telemetry);
         DateLine date = new DateLine();
         this.listener = at.bind(channel -> channel.pipeline()
                 .addLast(

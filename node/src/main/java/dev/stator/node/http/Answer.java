@@ -31,7 +31,7 @@ final class Answer {
      * Reserved for headers that are added later: status, Date, Content-Length, Connection, Stator-Write,
      * Preference-Applied, Stator-Time, Stator-Ignored.
      */
-    private static final int RESERVED_BYTES = 460 + UnusedInput.HEADER_BYTES_MAX;
+    private static final int RESERVED_BYTES = 510 + Headers.IGNORED_CHARS_MAX;
 
     private static final int HEADER_COSTS_BYTES = 32;
 

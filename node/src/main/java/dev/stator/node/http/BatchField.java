@@ -66,8 +66,8 @@ enum BatchField {
     /** The limit of its text. A value has only that of the batch, and a context that of all headers. */
     int charactersMax() {
         return switch (this) {
-            case VALUE -> BatchResource.REQUEST_BYTES_MAX;
-            case CONTEXT -> HttpServer.HEADERS_MAX_BYTES;
+            case VALUE -> Incoming.BATCH_MAX_BYTES;
+            case CONTEXT -> Incoming.HEADERS_MAX_BYTES;
             default -> 2048;
         };
     }

@@ -95,7 +95,7 @@ final class BatchReader {
         int index = operations.size();
         if (index == BatchResource.OPERATIONS_MAX) {
             throw new Refused(
-                    BatchResource.tooLarge("operations[" + index + "]: a batch has at most " + index + " operations")
+                    Problem.batchTooLarge("operations[" + index + "]: a batch has at most " + index + " operations")
                             .with("operation", index));
         }
         if (json.currentToken() != JsonToken.START_OBJECT) {

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 /** {@code /v1/batch} (docs/API.md): checks the headers of a batch, and starts its {@link BatchRun}. Any thread. */
 final class BatchResource {
     static final int OPERATIONS_MAX = 1_000;
-    static final int REQUEST_BYTES_MAX = 8 << 20;
     static final int VERSION_BYTES_MAX = 8 << 20;
 
     /** What all batches of a node share. */
@@ -32,10 +31,6 @@ final class BatchResource {
         Checksums.verify(headers, body);
         BatchRun.BatchOptions terms = new BatchRun.BatchOptions(timeout, client, RequestOptions.isRetry(headers));
         new BatchRun(means, terms, request.loop(), then).start(body);
-    }
-
-    static Problem tooLarge(String detail) {
-        return Problem.of(413, "batch-too-large", detail);
     }
 
     /** A client that relies on such a header would write something else than it means. */

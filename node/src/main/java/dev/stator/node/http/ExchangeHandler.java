@@ -48,6 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>An error while a request is answered closes the client's connection and affects no other client.
  */
 final class ExchangeHandler extends ChannelInboundHandlerAdapter {
+    static final Object CLOSE_GRACEFULLY = new Object();
+
     private static final Logger log = LoggerFactory.getLogger(ExchangeHandler.class);
     private static final int WAITING_MAX = 16;
     private static final long DISCARDED_BYTES_MAX = 64L << 20;
@@ -75,15 +77,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
      *
      * @param unreadMillis how long a client may stop reading an answer
      */
-    record Budgets(BodyBudget bodies, BodyBudget answers, long unreadMillis, Telemetry telemetry) {
-        static Budgets of(HttpServer.Limits limits, Telemetry telemetry) {
-            return new Budgets(
-                    new BodyBudget(limits.bodyBytes(), telemetry),
-                    new BodyBudget(limits.answerBytes(), telemetry),
-                    limits.unreadMillis(),
-                    telemetry);
-        }
-    }
+    record Budgets(BodyBudget bodies, BodyBudget answers, long unreadMillis, Telemetry telemetry) {}
 
     /** @param isLeaving whether the node is about to stop, so that each answer ends its connection */
     ExchangeHandler(
@@ -253,7 +247,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
         underWay = request;
         HttpMethod method = request.head().method();
         if (request.isRefused()) {
-            answered(context, request, Router.refusal(method, request.problem().orElseThrow()));
+            answered(context, request, request.problem().orElseThrow().answerTo(method));
             return;
         }
         try {
@@ -351,7 +345,7 @@ final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event == HttpServer.CLOSE_GRACEFULLY) {
+        if (event == CLOSE_GRACEFULLY) {
             closeGracefully(context);
         } else if (event instanceof IdleStateEvent) {
             if (underWay == null) {

@@ -16,6 +16,7 @@ final class Headers {
     static final AsciiString TIME = AsciiString.cached("stator-time");
     static final AsciiString PAGE_BYTES = AsciiString.cached("stator-page-bytes");
     static final AsciiString IGNORED = AsciiString.cached("stator-ignored");
+    static final int IGNORED_CHARS_MAX = 100;
     static final AsciiString INCOMPLETE = AsciiString.cached("stator-incomplete");
     static final AsciiString PREFER = AsciiString.cached("prefer");
     static final AsciiString PREFERENCE_APPLIED = AsciiString.cached("preference-applied");

@@ -40,8 +40,6 @@ import java.util.function.Supplier;
  * a request stays on its connection's loop if its key belongs to that shard.
  */
 public final class HttpServer {
-    static final Object CLOSE_GRACEFULLY = new Object();
-
     /**
      * The limits for all clients together.
      *
@@ -49,16 +47,18 @@ public final class HttpServer {
      * @param answerBytes the limit for answers that the node holds; a single answer may be larger
      * @param unreadMillis a client that reads nothing of an answer for this time loses its connection
      */
-    public record Limits(long bodyBytes, long answerBytes, long unreadMillis) {}
-
-    static final int HEADERS_MAX_BYTES = 32 * 1024;
-    static final int TARGET_MAX_BYTES = 8 * 1024;
+    public record Limits(long bodyBytes, long answerBytes, long unreadMillis) {
+        ExchangeHandler.Budgets budgets(Telemetry telemetry) {
+            return new ExchangeHandler.Budgets(
+                    new BodyBudget(bodyBytes, telemetry), new BodyBudget(answerBytes, telemetry), unreadMillis, telemetry);
+        }
+    }
 
     /**
-     * The decoder of HTTP/2 accepts larger headers than {@link #HEADERS_MAX_BYTES}, so that the node can refuse them
+     * The decoder of HTTP/2 accepts larger headers than {@link Incoming#HEADERS_MAX_BYTES}, so that the node can refuse them
      * with a problem. Beyond this limit, Netty sends a bare 431 or closes the connection.
      */
-    private static final int HEADERS_READ_MAX_BYTES = 4 * HEADERS_MAX_BYTES;
+    private static final int HEADERS_READ_MAX_BYTES = 4 * Incoming.HEADERS_MAX_BYTES;
 
     private static final int STREAMS_MAX = 256;
 
@@ -100,7 +100,7 @@ public final class HttpServer {
             throws InterruptedException {
         this.maxValueBytes = store.maxValueBytes();
         this.telemetry = telemetry;
-        this.budgets = ExchangeHandler.Budgets.of(limits, telemetry);
+        this.budgets = limits.budgets(telemetry);
         ContextToken tokens = new ContextToken(store.settings().clusterId(), gateway::linkedClusterIds);
         KeyResource keys = new KeyResource(gateway, tokens, telemetry);
         this.router = new Router(
@@ -123,8 +123,8 @@ public final class HttpServer {
     static HttpServerCodec codec() {
         return new HttpServerCodec(
                 new HttpDecoderConfig()
-                        .setMaxInitialLineLength(TARGET_MAX_BYTES)
-                        .setMaxHeaderSize(HEADERS_MAX_BYTES),
+                        .setMaxInitialLineLength(Incoming.TARGET_MAX_BYTES)
+                        .setMaxHeaderSize(Incoming.HEADERS_MAX_BYTES),
                 PIPELINED_MAX);
     }
 
@@ -158,7 +158,7 @@ public final class HttpServer {
         for (Channel channel : connections) {
             channel.eventLoop().execute(() -> channel.pipeline()
                     .fireUserEventTriggered(Http2Ending.LEAVE)
-                    .fireUserEventTriggered(CLOSE_GRACEFULLY));
+                    .fireUserEventTriggered(ExchangeHandler.CLOSE_GRACEFULLY));
         }
         connections.newCloseFuture().await(graceMillis, TimeUnit.MILLISECONDS);
         for (Channel channel : connections) {

@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import io.netty.handler.codec.http.HttpMethod;
 import dev.stator.node.port.Requester;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpContent;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * with the received bytes, not with Content-Length, so a client that sends nothing holds no memory. On one loop.
  */
 final class Incoming {
+    static final int TARGET_MAX_BYTES = 8 * 1024;
+    static final int HEADERS_MAX_BYTES = 32 * 1024;
+    static final int BATCH_MAX_BYTES = 8 << 20;
+
     private static final int INITIAL_BYTES = 64 * 1024;
     private static final int HEADER_COSTS_BYTES = 32;
     private static final byte[] NO_BODY = {};
@@ -57,14 +62,14 @@ final class Incoming {
         this.budget = budget;
         this.loop = loop;
         this.isBatch = Target.isBatch(head);
-        this.bytesMax = isBatch ? BatchResource.REQUEST_BYTES_MAX : maxValueBytes;
+        this.bytesMax = isBatch ? BATCH_MAX_BYTES : maxValueBytes;
         this.announced = head.decoderResult().isFailure() ? 0 : HttpUtil.getContentLength(head, 0L);
         if (head.decoderResult().isFailure()) {
             refuse(malformed(head.decoderResult().cause()));
-        } else if (isHttp2 && head.uri().length() > HttpServer.TARGET_MAX_BYTES) {
-            refuse(targetTooLong("the target has more than " + HttpServer.TARGET_MAX_BYTES + " characters"));
-        } else if (isHttp2 && headersBytes() > HttpServer.HEADERS_MAX_BYTES) {
-            refuse(headersTooLarge("the headers have more than " + HttpServer.HEADERS_MAX_BYTES + " bytes"));
+        } else if (isHttp2 && head.uri().length() > TARGET_MAX_BYTES) {
+            refuse(targetTooLong("the target has more than " + TARGET_MAX_BYTES + " characters"));
+        } else if (isHttp2 && headersBytes() > HEADERS_MAX_BYTES) {
+            refuse(headersTooLarge("the headers have more than " + HEADERS_MAX_BYTES + " bytes"));
         } else if (announced > bytesMax) {
             refuse(tooLarge(announced));
         } else if (!isHttp2 && !hasOneHost()) {
@@ -116,6 +121,10 @@ final class Incoming {
                 head.headers().valueCharSequenceIterator(HttpHeaderNames.TRANSFER_ENCODING);
         return codings.hasNext()
                 && !(HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(codings.next()) && !codings.hasNext());
+    }
+
+    static boolean isRead(HttpMethod method) {
+        return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }
 
     HttpRequest head() {
@@ -219,7 +228,7 @@ final class Incoming {
     private Problem tooLarge(long bytes) {
         String limit = " may have at most " + bytesMax + " bytes, this one has at least " + bytes;
         return isBatch
-                ? BatchResource.tooLarge("the body of a batch" + limit)
+                ? Problem.batchTooLarge("the body of a batch" + limit)
                 : Problem.of(413, "value-too-large", "a body" + limit);
     }
 

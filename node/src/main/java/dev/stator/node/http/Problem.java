@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -23,6 +24,10 @@ record Problem(int status, String type, String detail, Map<String, Object> field
     /** The refusal of a request by an overloaded node. */
     static Problem overloaded(String detail) {
         return of(503, OVERLOADED, detail).retryAfterSeconds(1);
+    }
+
+    static Problem batchTooLarge(String detail) {
+        return of(413, "batch-too-large", detail);
     }
 
     /** The answer after a bug in the node. The outcome of a write is unknown. */
@@ -72,6 +77,11 @@ record Problem(int status, String type, String detail, Map<String, Object> field
         body.put("detail", detail);
         body.putAll(fields);
         return Json.bytes(body);
+    }
+
+    /** The answer to a refused request; for a write it says that nothing was applied. */
+    Answer answerTo(HttpMethod method) {
+        return (Incoming.isRead(method) ? this : ofWrite()).answer();
     }
 
     Answer answer() {

@@ -47,7 +47,7 @@ final class Router implements Resources {
                     request,
                     ignored.isEmpty() ? then : answer -> then.accept(answer.header(Headers.IGNORED, ignored)));
         } catch (Refused e) {
-            then.accept(refusal(method, e.problem()));
+            then.accept(e.problem().answerTo(method));
         }
     }
 
@@ -57,7 +57,7 @@ final class Router implements Resources {
         OptionalLong deadline = RequestOptions.deadline(headers);
         if (target instanceof Target.OfKey key) {
             int timeout = timeoutMillis(headers, request.waitedMillis());
-            if (isRead(method)) {
+            if (Incoming.isRead(method)) {
                 keys.get(key, headers, timeout, then);
             } else if (method.equals(HttpMethod.PUT)) {
                 keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
@@ -109,7 +109,7 @@ final class Router implements Resources {
         Target target = Target.of(uri);
         boolean isKey = target instanceof Target.OfKey;
         boolean isBatch = target instanceof Target.OfBatch;
-        if (isBatch ? !method.equals(HttpMethod.POST) : !isRead(method) && !(isKey && isWrite(method))) {
+        if (isBatch ? !method.equals(HttpMethod.POST) : !Incoming.isRead(method) && !(isKey && isWrite(method))) {
             String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, DELETE" : "GET, HEAD";
             throw new Refused(Problem.of(405, "method-not-allowed", method + " is not allowed on this path")
                     .withHeader("allow", allowed));
@@ -125,16 +125,7 @@ final class Router implements Resources {
         return timeout;
     }
 
-    static boolean isRead(HttpMethod method) {
-        return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    }
-
     private static boolean isWrite(HttpMethod method) {
         return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.DELETE);
-    }
-
-    /** The answer to a refused request; for a write it says that nothing was applied. */
-    static Answer refusal(HttpMethod method, Problem problem) {
-        return (isRead(method) ? problem : problem.ofWrite()).answer();
     }
 }

@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
  * parts. Headers that are meant for proxies, such as those of logins and traces, are none of the node's concern.
  */
 final class UnusedInput {
-    private static final int NAMES_CHARS_MAX = 100;
-    static final int HEADER_BYTES_MAX = NAMES_CHARS_MAX + 50;
     private static final String OF_WRITES = "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, "
             + "Stator-Expires, Stator-Timeout, Stator-Deadline, If-Match and If-None-Match";
     private static final List<String> STEMS_OF_WRITES =
@@ -48,7 +46,7 @@ final class UnusedInput {
             names.add("trailers");
         }
         String all = names.isEmpty() ? "" : String.join(", ", names);
-        return all.length() > NAMES_CHARS_MAX ? all.substring(0, NAMES_CHARS_MAX) + "..." : all;
+        return all.length() > Headers.IGNORED_CHARS_MAX ? all.substring(0, Headers.IGNORED_CHARS_MAX) + "..." : all;
     }
 
     private static boolean isIgnored(HttpRequest head, String name, CharSequence value) throws Refused {
@@ -56,7 +54,7 @@ final class UnusedInput {
         boolean isPut = method.equals(HttpMethod.PUT);
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
-            case "stator-context", "stator-write-id", "stator-retry" -> Router.isRead(method);
+            case "stator-context", "stator-write-id", "stator-retry" -> Incoming.isRead(method);
             case "stator-ttl" -> !isPut;
             case "content-md5" -> !takesBody(method);
             case "stator-expires" -> !isPut || head.headers().contains(Headers.TTL);
@@ -114,7 +112,7 @@ final class UnusedInput {
     }
 
     private static boolean onlyOnReads(HttpMethod method, String refusal) throws Refused {
-        if (!Router.isRead(method)) {
+        if (!Incoming.isRead(method)) {
             throw Refused.badRequest(refusal);
         }
         return true;

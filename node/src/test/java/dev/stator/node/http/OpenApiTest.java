@@ -132,7 +132,7 @@ final class OpenApiTest extends BothVersions {
     private static Set<String> problemsInSources() throws IOException {
         Problem overloaded = Problem.overloaded(""); // Its type is a constant, which the pattern does not match.
         Set<String> problems = new TreeSet<>(Set.of(overloaded.status() + " " + overloaded.type()));
-        try (Stream<Path> files = Files.list(SOURCES)) {
+        try (Stream<Path> files = Files.walk(SOURCES).filter(Files::isRegularFile)) {
             for (Path file : files.toList()) {
                 if (!OF_THE_ADMIN_PORT.contains(file.getFileName().toString())) {
                     STATUS_AND_TYPE

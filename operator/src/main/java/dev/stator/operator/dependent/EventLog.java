@@ -1,5 +1,6 @@
 package dev.stator.operator.dependent;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Digest;
 import dev.stator.operator.desired.Names;
@@ -26,7 +27,7 @@ public final class EventLog {
         this.client = client;
     }
 
-    public void record(KeyValueStore store, StoreEvents.Event event, Instant now) {
+    public void record(KeyValueStore store, StoreEvent event, Instant now) {
         String namespace = store.getMetadata().getNamespace();
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         String name = store.getMetadata().getName() + "."

@@ -1,5 +1,6 @@
 package dev.stator.operator.dependent;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.plan.JobRun;
@@ -68,7 +69,7 @@ public final class JobApi {
      * Takes a step, and notes in the Job what its pods have shown; a conflict if it has changed since it was read. An
      * Indexed Job without shares is complete, and one past its deadline has failed. Kubernetes deletes their pods.
      */
-    public void take(JobStep step, JobRun run, Consumer<StoreEvents.Event> events) {
+    public void take(JobStep step, JobRun run, Consumer<StoreEvent> events) {
         if (step instanceof JobStep.Complete done) {
             Map<String, String> notes = Map.of(
                     JobRun.COMPLETED,

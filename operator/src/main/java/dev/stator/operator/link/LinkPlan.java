@@ -1,5 +1,6 @@
 package dev.stator.operator.link;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.Links;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.NodePod;
@@ -38,7 +39,7 @@ public final class LinkPlan {
     private final Map<String, LinkState.Store> storesById = new LinkedHashMap<>();
     private final Map<String, Hold> holdsByName = new HashMap<>();
     private final List<String> givenUp;
-    private final List<StoreEvents.Event> events = new ArrayList<>();
+    private final List<StoreEvent> events = new ArrayList<>();
 
     /** @param copies what the Secret of each entry says, in the order of the entries */
     public LinkPlan(
@@ -74,7 +75,7 @@ public final class LinkPlan {
     }
 
     /** Returns the events that are due once {@link #state} is recorded. */
-    public List<StoreEvents.Event> events() {
+    public List<StoreEvent> events() {
         return List.copyOf(events);
     }
 
@@ -157,12 +158,12 @@ public final class LinkPlan {
         String subject = "store " + store.name() + " (" + store.clusterId() + ") ";
         if (now.getEpochSecond() >= endSeconds) {
             givenUp.add(store.clusterId());
-            events.add(StoreEvents.Event.normal("LinkGivenUp", subject + "is given up permanently"));
+            events.add(StoreEvent.normal("LinkGivenUp", subject + "is given up permanently"));
             return;
         }
         put(store.name(), store.contact(), true, endSeconds);
         if (!store.isRemoved()) {
-            events.add(StoreEvents.Event.warning("LinkRemoved", subject + removal(endSeconds)));
+            events.add(StoreEvent.warning("LinkRemoved", subject + removal(endSeconds)));
         }
     }
 

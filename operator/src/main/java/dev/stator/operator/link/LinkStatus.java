@@ -1,11 +1,11 @@
 package dev.stator.operator.link;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
 import dev.stator.operator.plan.ConditionValue;
-import dev.stator.operator.plan.Conditions;
 import dev.stator.operator.plan.Hold;
 import dev.stator.operator.plan.StoreEvents;
 import dev.stator.ring.link.LinkReport;
@@ -63,8 +63,8 @@ public final class LinkStatus {
     }
 
     /** Describes the links whose state has changed. To catch up is no event, nor is a store whose nodes are silent. */
-    public static List<StoreEvents.Event> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
-        boolean isKnown = Conditions.find(after.conditions(), CONDITION)
+    public static List<StoreEvent> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
+        boolean isKnown = ConditionValue.find(after.conditions(), CONDITION)
                 .filter(condition -> !condition.getStatus().equals("Unknown"))
                 .isPresent();
         List<Link> old = before == null ? List.of() : before.links();
@@ -74,13 +74,13 @@ public final class LinkStatus {
                         .noneMatch(was ->
                                 was.name().equals(link.name()) && was.state().equals(link.state())))
                 .map(link -> stateOf(link).compareTo(State.Unreachable) >= 0
-                        ? StoreEvents.Event.warning("Link" + link.state(), sentence(link))
-                        : StoreEvents.Event.normal("Link" + link.state(), sentence(link)))
+                        ? StoreEvent.warning("Link" + link.state(), sentence(link))
+                        : StoreEvent.normal("Link" + link.state(), sentence(link)))
                 .toList();
     }
 
-    public static StoreEvents.Event secretChanged(String secret) {
-        return StoreEvents.Event.warning(
+    public static StoreEvent secretChanged(String secret) {
+        return StoreEvent.warning(
                 "LinkSecretChanged",
                 "Secret " + secret + " has a new address or CA: copy it to the linked stores again");
     }

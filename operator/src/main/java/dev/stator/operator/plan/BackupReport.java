@@ -53,29 +53,29 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
     }
 
     /** Describes new results, and new reasons why there are none. */
-    public static List<StoreEvents.Event> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
-        List<StoreEvents.Event> events = new ArrayList<>();
+    public static List<StoreEvent> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
+        List<StoreEvent> events = new ArrayList<>();
         Optional<String> told = of(before).map(BackupStatus::lastFailure).map(BackupReport::sentence);
         of(after)
                 .map(BackupStatus::lastFailure)
                 .map(BackupReport::sentence)
                 .filter(sentence -> !told.equals(Optional.of(sentence)))
-                .ifPresent(sentence -> events.add(StoreEvents.Event.warning(FAILED, sentence)));
+                .ifPresent(sentence -> events.add(StoreEvent.warning(FAILED, sentence)));
         of(after)
                 .map(BackupStatus::lastSuccess)
                 .filter(success -> !of(before).map(BackupStatus::lastSuccess).equals(Optional.of(success)))
                 .ifPresent(success -> events.add(
                         success.warning() == null
-                                ? StoreEvents.Event.normal("BackupSucceeded", sentence(success))
-                                : StoreEvents.Event.warning("BackupWarning", sentence(success))));
+                                ? StoreEvent.normal("BackupSucceeded", sentence(success))
+                                : StoreEvent.warning("BackupWarning", sentence(success))));
         Optional<String> reason = Optional.ofNullable(before)
-                .flatMap(old -> Conditions.find(old.conditions(), CONDITION))
+                .flatMap(old -> ConditionValue.find(old.conditions(), CONDITION))
                 .map(old -> old.getReason());
-        Conditions.find(after.conditions(), CONDITION)
+        ConditionValue.find(after.conditions(), CONDITION)
                 .filter(now ->
                         now.getStatus().equals("False") && !now.getReason().equals(FAILED))
                 .filter(now -> !reason.equals(Optional.of(now.getReason())))
-                .ifPresent(now -> events.add(StoreEvents.Event.warning(now.getReason(), now.getMessage())));
+                .ifPresent(now -> events.add(StoreEvent.warning(now.getReason(), now.getMessage())));
         return events;
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import java.util.List;
 import dev.stator.operator.api.KeyValueStore;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
@@ -32,10 +33,14 @@ public record ConditionValue(String status, String reason, String message) {
         return unknown(why.reason(), why.message());
     }
 
+    public static Optional<Condition> find(List<Condition> conditions, String type) {
+        return conditions.stream().filter(condition -> condition.getType().equals(type)).findFirst();
+    }
+
     /** Returns this as a condition of the store. It keeps its time while its status stays. */
     public Condition as(String type, KeyValueStore store, Instant now) {
         String since = Optional.ofNullable(store.getStatus())
-                .flatMap(old -> Conditions.find(old.conditions(), type))
+                .flatMap(old -> find(old.conditions(), type))
                 .filter(old -> old.getStatus().equals(status))
                 .map(Condition::getLastTransitionTime)
                 .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());

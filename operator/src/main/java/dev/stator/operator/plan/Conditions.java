@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.change.Obstacles;
 import static dev.stator.operator.plan.ConditionValue.no;
 import static dev.stator.operator.plan.ConditionValue.unknown;
 import static dev.stator.operator.plan.ConditionValue.yes;
@@ -65,13 +66,13 @@ public final class Conditions {
         this.live = seen.ring().map(ring -> new RingHealth(ring, seen));
         this.isBlind = plan.refused().isPresent()
                 && seen.ring().isEmpty()
-                && find(before, "RingStable")
+                && ConditionValue.find(before, "RingStable")
                         .filter(old -> !old.getReason().equals("RingNotPublished"))
                         .isPresent();
         this.operation = RingOperation.of(store, seen, plan.ring());
         this.changes = operation.filter(change -> !change.isUnapproved());
         this.nodes = NodeReadiness.of(store, seen, plan, live, now);
-        this.stop = StoppedStore.phase(store, seen, nodes, now);
+        this.stop = StoppedStore.phase(store, seen, nodes.notReady().isEmpty() ? Optional.empty() : Optional.of(nodes.message()), now);
         this.lacking = live.map(health -> health.unavailablePartitions(store.getSpec()))
                 .orElse(0L);
         this.cutOff = live.filter(health -> lacking > 0)
@@ -111,7 +112,7 @@ public final class Conditions {
 
     /** Returns how far the change of the ring is, and why Kubernetes does not start nodes that it needs. */
     private String change(RingOperation change) {
-        String starts = nodes.notStarted().isEmpty() ? "" : "; " + NodeReadiness.named(nodes.notStarted());
+        String starts = nodes.notStarted().isEmpty() ? "" : "; " + Obstacles.listed(nodes.notStarted());
         return change.message() + starts + nodes.refusal();
     }
 
@@ -181,7 +182,7 @@ public final class Conditions {
             return yes(
                     "VolumesGrow",
                     "the storage provider is expanding "
-                            + NodeReadiness.named(plan.growth().growing()));
+                            + Obstacles.listed(plan.growth().growing()));
         } else if (!plan.isAtRest()) {
             return yes("Working", "a change is in progress");
         } else {
@@ -195,7 +196,7 @@ public final class Conditions {
         Optional<Hold> quarantine = QuarantinedNodes.hold(store, seen);
         Optional<Hold> leaving = LeavingVolumes.hold(seen);
         List<String> lost = seen.ring().stream()
-                .flatMap(ring -> RingOperation.lostDisks(seen, ring).stream())
+                .flatMap(ring -> Members.lostDisks(seen, ring).stream())
                 .toList();
         if (quarantine.isPresent()) {
             return yes(quarantine.get());
@@ -211,7 +212,7 @@ public final class Conditions {
         } else if (!lost.isEmpty()) {
             return yes(
                     REPLACING_DISK,
-                    "some partitions lack a replica until the lost disk of " + NodeReadiness.named(lost)
+                    "some partitions lack a replica until the lost disk of " + Obstacles.listed(lost)
                             + " is replaced"
                             + operation.map(change -> ": " + change.message()).orElse(""));
         } else if (stuck.isPresent()) {
@@ -329,7 +330,7 @@ public final class Conditions {
         } else if (silent.isEmpty()) {
             return yes("NoHints", "no node holds hints");
         } else {
-            return unknown("NotReported", NodeReadiness.named(silent) + " has not reported its hints");
+            return unknown("NotReported", Obstacles.listed(silent) + " has not reported its hints");
         }
     }
 
@@ -392,7 +393,7 @@ public final class Conditions {
     }
 
     private Condition condition(String type, ConditionValue finding) {
-        String since = find(before, type)
+        String since = ConditionValue.find(before, type)
                 .filter(old -> old.getStatus().equals(finding.status()))
                 .map(Condition::getLastTransitionTime)
                 .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());
@@ -404,11 +405,5 @@ public final class Conditions {
                 .withObservedGeneration(store.getMetadata().getGeneration())
                 .withLastTransitionTime(since)
                 .build();
-    }
-
-    public static Optional<Condition> find(List<Condition> conditions, String type) {
-        return conditions.stream()
-                .filter(condition -> condition.getType().equals(type))
-                .findFirst();
     }
 }

@@ -21,10 +21,10 @@ public sealed interface JobStep {
      * @param sidecars the containers that have outlived the command
      */
     record Complete(Instant time, Optional<String> warning, List<String> sidecars) implements JobStep {
-        public Optional<StoreEvents.Event> event(JobRun run) {
+        public Optional<StoreEvent> event(JobRun run) {
             return Optional.of(String.join(", ", sidecars))
                     .filter(names -> !names.isEmpty())
-                    .map(names -> StoreEvents.Event.warning(
+                    .map(names -> StoreEvent.warning(
                             "SidecarStopped",
                             "the command of Job " + run.name() + " has succeeded, but " + names + " kept running, so"
                                     + " the operator deletes the pods; they keep their logs if the sidecar is an init"

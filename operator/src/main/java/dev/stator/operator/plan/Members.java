@@ -29,4 +29,17 @@ final class Members {
                         member.state() != Member.State.LEFT && ring.removed().contains(member.id()))
                 .toList();
     }
+
+    /** Returns the nodes whose disks are gone, until all their replicas are on other disks. */
+    static List<String> lostDisks(Observed seen, RingState ring) {
+        Set<String> lost =
+                beingReplaced(ring).stream().map(Member::name).collect(Collectors.toSet());
+        for (Member member : present(ring)) {
+            NodeReport report = seen.reports().get(member.name());
+            if (report != null && !report.diskId().equals(member.id())) {
+                lost.add(member.name());
+            }
+        }
+        return lost.stream().sorted().toList();
+    }
 }

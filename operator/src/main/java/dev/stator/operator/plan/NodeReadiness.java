@@ -80,15 +80,10 @@ record NodeReadiness(
     }
 
     String message() {
-        return (all - notReady.size()) + " of " + all + " nodes are ready; not ready: " + named(notReady) + refusal;
+        return (all - notReady.size()) + " of " + all + " nodes are ready; not ready: " + Obstacles.listed(notReady) + refusal;
     }
 
     String endingMessage() {
-        return "all " + all + " nodes are serving; waiting for " + named(ending) + " to exit";
-    }
-
-    /** Returns the first names, and the number of the others. */
-    static String named(List<String> names) {
-        return Obstacles.listed(names);
+        return "all " + all + " nodes are serving; waiting for " + Obstacles.listed(ending) + " to exit";
     }
 }

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.change.Obstacles;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
@@ -40,7 +41,7 @@ final class QuarantinedNodes {
                         + store.getMetadata().getName() + " " + RollbackDecision.ANNOTATION + "=" + nodes.get(0);
         return Optional.of(Hold.stuck(
                 REASON,
-                NodeReadiness.named(reasons) + ". " + what
+                Obstacles.listed(reasons) + ". " + what
                         + ". See \"A node quarantined after a disk rollback\" in docs/OPERATIONS.md"));
     }
 

@@ -49,7 +49,7 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
                                 .orElse("when all nodes are serving, a Job restores " + what)));
         String state = hold.isWarning() ? "Failed" : run.isPresent() ? "Running" : "Waiting";
         KeyValueStoreStatus held = status.with(new RestoreStatus(state, hold.message(), null, last.orElse(null)));
-        boolean isOtherwiseReady = Conditions.find(status.conditions(), "Ready")
+        boolean isOtherwiseReady = ConditionValue.find(status.conditions(), "Ready")
                 .filter(ready -> ready.getStatus().equals("True"))
                 .isPresent();
         if (!isOtherwiseReady) {
@@ -60,19 +60,19 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
     }
 
     /** Describes the end of a restore. Its start and its failures are events of Ready. */
-    public static List<StoreEvents.Event> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
+    public static List<StoreEvent> turned(@Nullable KeyValueStoreStatus before, KeyValueStoreStatus after) {
         String was = of(before).map(RestoreStatus::state).orElse("");
         return of(after).stream()
                 .filter(now ->
                         !now.state().equals(was) && List.of(SUCCEEDED, SKIPPED).contains(now.state()))
                 .map(now -> now.state().equals(SUCCEEDED)
-                        ? StoreEvents.Event.normal("RestoreSucceeded", now.message())
-                        : StoreEvents.Event.warning("RestoreSkipped", now.message()))
+                        ? StoreEvent.normal("RestoreSucceeded", now.message())
+                        : StoreEvent.warning("RestoreSkipped", now.message()))
                 .toList();
     }
 
-    public static StoreEvents.Event givenUp(RestoreRecord record) {
-        return StoreEvents.Event.warning(
+    public static StoreEvent givenUp(RestoreRecord record) {
+        return StoreEvent.warning(
                 "RestoreGivenUp", "spec.restoreFrom is removed, so the store may lack keys of " + record.description());
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.change.Obstacles;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
 import dev.stator.ring.DiskId;
@@ -202,7 +203,7 @@ public sealed interface RingDecision {
         }
         if (!silent.isEmpty()) {
             return new Wait(Hold.waiting(
-                    "StoresNotReported", "waiting for " + NodeReadiness.named(silent) + " to report its disk ID"));
+                    "StoresNotReported", "waiting for " + Obstacles.listed(silent) + " to report its disk ID"));
         }
         Optional<Hold> unheard = unheard(store, seen);
         if (unheard.isPresent()) {
@@ -316,7 +317,7 @@ public sealed interface RingDecision {
                 : Optional.of(Hold.waiting(
                         "UpgradeFirst",
                         "the change begins when all nodes run a version that can move replicas; an older one runs on "
-                                + NodeReadiness.named(older)));
+                                + Obstacles.listed(older)));
     }
 
     private static List<String> behind(Observed seen, RingState ring) {

@@ -16,14 +16,14 @@ import java.util.TreeSet;
 final class RingEvents {
     private final RingState before;
     private final RingState after;
-    private final List<StoreEvents.Event> news = new ArrayList<>();
+    private final List<StoreEvent> news = new ArrayList<>();
 
     private RingEvents(RingState before, RingState after) {
         this.before = before;
         this.after = after;
     }
 
-    static List<StoreEvents.Event> of(RingState before, RingState after) {
+    static List<StoreEvent> of(RingState before, RingState after) {
         RingEvents all = new RingEvents(before, after);
         all.removedDisks();
         after.members().values().forEach(all::member);
@@ -34,7 +34,7 @@ final class RingEvents {
         Set<DiskId> removed = new TreeSet<>(after.removed());
         removed.removeAll(before.removed());
         for (DiskId diskId : removed) {
-            news.add(StoreEvents.Event.warning(
+            news.add(StoreEvent.warning(
                     "DiskLost",
                     "the disk of " + name(diskId) + " is lost (disk ID " + diskId
                             + "): its replicas are rebuilt on other disks from the remaining replicas"));
@@ -43,7 +43,7 @@ final class RingEvents {
                 .filter(placement -> after.removed().containsAll(placement.owners()))
                 .count();
         if (!removed.isEmpty() && empty > 0) {
-            news.add(StoreEvents.Event.warning(
+            news.add(StoreEvent.warning(
                     "DataLost",
                     empty + " of " + after.partitions()
                             + " partitions have lost all their replicas: they start"
@@ -64,23 +64,23 @@ final class RingEvents {
                     switch (now.state()) {
                         case ACTIVE ->
                             state == Member.State.LEAVING
-                                    ? StoreEvents.Event.normal(
+                                    ? StoreEvent.normal(
                                             "NodeStays", now.name() + " stays, and gets its share of the data")
-                                    : StoreEvents.Event.normal(
+                                    : StoreEvent.normal(
                                             "NodeJoins", now.name() + " joins, and gets its share of the data");
                         case LEAVING ->
-                            StoreEvents.Event.normal(
+                            StoreEvent.normal(
                                     "NodeLeaves", "the data of " + now.name() + " moves to the other nodes");
                         case LEFT ->
-                            StoreEvents.Event.normal(
+                            StoreEvent.normal(
                                     "NodeLeft",
                                     now.name() + " has left the ring: it owns no partitions, and its volume is kept");
                     });
         } else if (state != now.state()) {
-            news.add(StoreEvents.Event.normal(
+            news.add(StoreEvent.normal(
                     "DiskReplaced", "the replicas of the lost disk of " + now.name() + " are on other disks now"));
         } else if (was.isPresent() && was.get().weight() != now.weight()) {
-            news.add(StoreEvents.Event.normal(
+            news.add(StoreEvent.normal(
                     "WeightChanged",
                     "the weight of " + now.name() + " changes from " + was.get().weight() + " to " + now.weight()));
         }

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.change.Obstacles;
 import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.QuorumMode;
 import dev.stator.ring.DiskId;
@@ -106,7 +107,7 @@ final class RingHealth {
                     .sorted()
                     .toList();
             if (!names.isEmpty()) {
-                return Optional.of(member.name() + " cannot reach " + NodeReadiness.named(names));
+                return Optional.of(member.name() + " cannot reach " + Obstacles.listed(names));
             }
         }
         return Optional.empty();

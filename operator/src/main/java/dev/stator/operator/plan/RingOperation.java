@@ -46,7 +46,7 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
         Optional<KeyValueStoreStatus.Operation> before = Optional.ofNullable(store.getStatus())
                 .map(KeyValueStoreStatus::operation)
                 .filter(told -> told.type() != null && REASONS.containsKey(told.type()));
-        List<String> lost = lostDisks(seen, seen.ring().get());
+        List<String> lost = Members.lostDisks(seen, seen.ring().get());
         int left = progress.get().replicas().left();
         int all = Math.max(left, before.map(RingOperation::all).orElse(0));
         Optional<Hold> hold = progress.get().hold();
@@ -65,19 +65,6 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
     private static int all(KeyValueStoreStatus.Operation before) {
         Matcher moved = MOVED.matcher(String.valueOf(before.progress()));
         return moved.matches() ? Integer.parseInt(moved.group(1)) : 0;
-    }
-
-    /** Returns the nodes whose disks are gone, until all their replicas are on other disks. */
-    static List<String> lostDisks(Observed seen, RingState ring) {
-        Set<String> lost =
-                Members.beingReplaced(ring).stream().map(Member::name).collect(Collectors.toSet());
-        for (Member member : Members.present(ring)) {
-            NodeReport report = seen.reports().get(member.name());
-            if (report != null && !report.diskId().equals(member.id())) {
-                lost.add(member.name());
-            }
-        }
-        return lost.stream().sorted().toList();
     }
 
     private static String type(

@@ -176,7 +176,7 @@ public sealed interface RolloutDecision {
     private static Optional<Hold> disturbed(Observed seen) {
         Set<String> lost = seen.ring()
                 .filter(ring -> seen.reports().values().stream().anyMatch(NodeReport::isOfFirstVersion))
-                .map(ring -> Set.copyOf(RingOperation.lostDisks(seen, ring)))
+                .map(ring -> Set.copyOf(Members.lostDisks(seen, ring)))
                 .orElse(Set.of());
         Optional<Set<String>> members = seen.ring().map(Members::names);
         List<NodePod> pods = seen.pods().values().stream()

@@ -52,7 +52,7 @@ public final class StatusReport {
         Replication replication = store.getSpec().replication();
         Optional<RingHealth> live = seen.ring().map(ring -> new RingHealth(ring, seen));
         List<Condition> conditions = Conditions.of(store, seen, plan, certificates, conditionsBefore, now);
-        Condition ready = Conditions.find(conditions, "Ready").orElseThrow();
+        Condition ready = ConditionValue.find(conditions, "Ready").orElseThrow();
         return new KeyValueStoreStatus(
                 store.getMetadata().getGeneration(),
                 seen.clusterId(),
@@ -78,14 +78,14 @@ public final class StatusReport {
     /** Whether nodes have no data to exchange, by their reports. That changes without an event of Kubernetes. */
     public static boolean areCopiesSettled(KeyValueStoreStatus status) {
         return Stream.of("FullyReplicated", "HandoffDrained")
-                .allMatch(type -> Conditions.find(status.conditions(), type)
+                .allMatch(type -> ConditionValue.find(status.conditions(), type)
                         .filter(condition -> condition.getStatus().equals("True"))
                         .isPresent());
     }
 
     /** Since when a store is degraded, if that is longer than the restart of a node takes. */
     public static Optional<Instant> degradedSince(List<Condition> conditions, Instant now) {
-        return Conditions.find(conditions, "Degraded")
+        return ConditionValue.find(conditions, "Degraded")
                 .filter(condition -> condition.getStatus().equals("True"))
                 .map(condition -> Instant.parse(condition.getLastTransitionTime()))
                 .filter(since -> since.plus(RESTART_MAX).isBefore(now));

@@ -45,12 +45,15 @@ final class StoppedStore {
         return sizes;
     }
 
-    /** Returns what the store is doing, with one of {@link #REASONS}; empty for a store that runs. */
-    static Optional<Hold> phase(KeyValueStore store, Observed seen, NodeReadiness nodes, Instant now) {
+    /**
+     * Returns what the store is doing, with one of {@link #REASONS}; empty for a store that runs.
+     *
+     * @param notReady says which nodes are not ready, if there are any
+     */
+    static Optional<Hold> phase(KeyValueStore store, Observed seen, Optional<String> notReady, Instant now) {
         if (!isStopped(store, seen)) {
-            return seen.ring().isPresent() && !nodes.notReady().isEmpty() && hasJustStarted(store, now)
-                    ? Optional.of(Hold.waiting(STARTING, "the store is starting: " + nodes.message()))
-                    : Optional.empty();
+            return notReady.filter(nodes -> seen.ring().isPresent() && hasJustStarted(store, now))
+                    .map(nodes -> Hold.waiting(STARTING, "the store is starting: " + nodes));
         }
         int pods = seen.pods().size();
         return Optional.of(
@@ -67,7 +70,7 @@ final class StoppedStore {
     private static boolean hasJustStarted(KeyValueStore store, Instant now) {
         Optional<KeyValueStoreStatus> before = Optional.ofNullable(store.getStatus());
         boolean wasStopped = before.map(KeyValueStoreStatus::conditions)
-                .flatMap(conditions -> Conditions.find(conditions, "Ready"))
+                .flatMap(conditions -> ConditionValue.find(conditions, "Ready"))
                 .filter(ready -> List.of(STOPPING, STOPPED).contains(ready.getReason()))
                 .isPresent();
         return wasStopped

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan;
 
+import dev.stator.ring.change.Obstacles;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -35,42 +36,31 @@ public final class StoreEvents {
 
     private StoreEvents() {}
 
-    /** @param type {@code Normal} or {@code Warning} */
-    public record Event(String type, String reason, String message) {
-        public static Event normal(String reason, String message) {
-            return new Event("Normal", reason, message);
-        }
-
-        public static Event warning(String reason, String message) {
-            return new Event("Warning", reason, message);
-        }
-    }
-
     /** Describes a published ring. For a step of a change these are only the events of nodes. */
-    public static List<Event> published(Optional<RingState> before, RingDecision.Publish publish) {
+    public static List<StoreEvent> published(Optional<RingState> before, RingDecision.Publish publish) {
         if (before.isPresent() && publish.progress().isPresent()) {
             return RingEvents.of(before.get(), publish.ring());
         }
-        return List.of(Event.normal(
+        return List.of(StoreEvent.normal(
                 "RingPublished",
                 "epoch " + publish.ring().epoch() + ": " + publish.ring().partitions() + " partitions, "
                         + publish.ring().factor() + " replicas each, on "
                         + publish.ring().members().size() + " nodes; " + publish.story()));
     }
 
-    public static Event replaced(RolloutDecision.Replace replace) {
+    public static StoreEvent replaced(RolloutDecision.Replace replace) {
         List<String> pods = replace.pods().stream().map(NodePod::name).toList();
-        return Event.normal(
+        return StoreEvent.normal(
                 "ReplacingPod",
                 (pods.size() == 1
                                 ? "pod " + pods.get(0) + " is replaced by one"
-                                : "pods " + NodeReadiness.named(pods) + " are replaced by ones")
+                                : "pods " + Obstacles.listed(pods) + " are replaced by ones")
                         + " with the newest template, " + (replace.left() - pods.size()) + " to follow");
     }
 
     /** Describes a quarantined node that serves again at a person's request. */
-    public static Event rollbackAccepted(String node, DiskId diskId) {
-        return Event.normal(
+    public static StoreEvent rollbackAccepted(String node, DiskId diskId) {
+        return StoreEvent.normal(
                 "RollbackAccepted",
                 "node " + node + " (disk ID " + diskId
                         + ") leaves quarantine with the data on its disk, as the annotation "
@@ -78,49 +68,49 @@ public final class StoreEvents {
                         + " requests. Writes may be lost, and deleted keys may return");
     }
 
-    public static Event removalNotDone(ForcedRemoval removal) {
-        return Event.warning(
+    public static StoreEvent removalNotDone(ForcedRemoval removal) {
+        return StoreEvent.warning(
                 "StoreNotRemoved",
                 "no member has the disk ID " + String.join(", ", removal.unknown())
                         + ": status.members lists all disk IDs; the annotation " + ForcedRemoval.ANNOTATION
                         + " is removed");
     }
 
-    public static Event planNotApproved(PlanApproval approval) {
-        return Event.warning(
+    public static StoreEvent planNotApproved(PlanApproval approval) {
+        return StoreEvent.warning(
                 "PlanNotApproved",
                 "the annotation " + PlanApproval.ANNOTATION + " names plan "
                         + approval.given().orElse("") + ", but plan " + approval.plan()
                         + " is waiting for approval; the annotation is removed");
     }
 
-    public static Event poolLeft(String pool) {
-        return Event.normal("PoolLeft", "all nodes of pool " + pool + " have left; their volumes are kept");
+    public static StoreEvent poolLeft(String pool) {
+        return StoreEvent.normal("PoolLeft", "all nodes of pool " + pool + " have left; their volumes are kept");
     }
 
-    public static Event rollbackNotTold(String complaint) {
-        return Event.warning("RollbackNotTold", complaint + "; the operator tries again");
+    public static StoreEvent rollbackNotTold(String complaint) {
+        return StoreEvent.warning("RollbackNotTold", complaint + "; the operator tries again");
     }
 
     /** @param why the nodes that do not accept, each with the reason */
-    public static Event rollbackNotAccepted(String why) {
-        return Event.warning(
+    public static StoreEvent rollbackNotAccepted(String why) {
+        return StoreEvent.warning(
                 "RollbackNotAccepted", why + "; the annotation " + RollbackDecision.ANNOTATION + " is removed");
     }
 
-    public static Event grown(VolumeGrowth.Growth growth) {
-        return Event.normal(
+    public static StoreEvent grown(VolumeGrowth.Growth growth) {
+        return StoreEvent.normal(
                 "GrowingVolume",
                 "requested expansion of PersistentVolumeClaim " + growth.volume() + " to " + growth.size());
     }
 
-    public static Event created(String kind, String name) {
-        return Event.normal("Created", "created " + kind + " " + name);
+    public static StoreEvent created(String kind, String name) {
+        return StoreEvent.normal("Created", "created " + kind + " " + name);
     }
 
     /** @param installation the namespace of the other operator */
-    public static Event managedByOther(String installation) {
-        return Event.warning(
+    public static StoreEvent managedByOther(String installation) {
+        return StoreEvent.warning(
                 "OtherOperator",
                 "the operator in namespace " + installation
                         + " manages the stores of this namespace, so another one that watches it does nothing: "
@@ -128,8 +118,8 @@ public final class StoreEvents {
     }
 
     /** Describes a StatefulSet that gets its number of pods back, since the ring does not know the others. */
-    public static Event scaledByOthers(StatefulSet set, int replicas) {
-        return Event.warning(
+    public static StoreEvent scaledByOthers(StatefulSet set, int replicas) {
+        return StoreEvent.warning(
                 "ScalingUndone",
                 "StatefulSet " + set.getMetadata().getName() + " was scaled to "
                         + set.getSpec().getReplicas() + " and is set back to " + replicas
@@ -137,21 +127,21 @@ public final class StoreEvents {
     }
 
     /** @param objects kind and name of each */
-    public static Event tookOver(Collection<String> objects) {
-        return Event.normal(
+    public static StoreEvent tookOver(Collection<String> objects) {
+        return StoreEvent.normal(
                 "ObjectsAdopted",
                 "the operator takes over objects of this store that had no controller: " + String.join(", ", objects));
     }
 
-    public static Event adopted(String clusterId) {
-        return Event.normal("VolumesAdopted", "the store adopts the volumes retained from store " + clusterId);
+    public static StoreEvent adopted(String clusterId) {
+        return StoreEvent.normal("VolumesAdopted", "the store adopts the volumes retained from store " + clusterId);
     }
 
     /** Describes the changes between two lists of conditions. */
-    public static List<Event> turned(List<Condition> before, List<Condition> after) {
-        List<Event> events = new ArrayList<>();
+    public static List<StoreEvent> turned(List<Condition> before, List<Condition> after) {
+        List<StoreEvent> events = new ArrayList<>();
         for (Condition condition : after) {
-            Optional<Condition> old = Conditions.find(before, condition.getType());
+            Optional<Condition> old = ConditionValue.find(before, condition.getType());
             String type = condition.getType();
             boolean hasTurned = old.map(was -> !was.getStatus().equals(condition.getStatus()))
                     .orElse(true);
@@ -160,16 +150,16 @@ public final class StoreEvents {
             if (GRAVE.contains(condition.getReason()) || isWithoutItsCertificate(condition)) {
                 boolean isSaid = old.filter(was -> was.getMessage().equals(condition.getMessage()))
                         .isPresent();
-                Event event = condition.getReason().equals(PlanApproval.NEEDED)
-                        ? Event.normal(condition.getReason(), condition.getMessage())
-                        : Event.warning(condition.getReason(), condition.getMessage());
+                StoreEvent event = condition.getReason().equals(PlanApproval.NEEDED)
+                        ? StoreEvent.normal(condition.getReason(), condition.getMessage())
+                        : StoreEvent.warning(condition.getReason(), condition.getMessage());
                 if (!isSaid && !events.contains(event)) { // two conditions may say the same
                     events.add(event);
                 }
             } else if (type.equals("Ready")) {
                 ready(condition, old, hasTurned, isOtherReason).ifPresent(events::add);
             } else if (type.equals("Paused") && hasTurned && (old.isPresent() || isTrue(condition))) {
-                events.add(Event.normal(isTrue(condition) ? "Paused" : "Resumed", condition.getMessage()));
+                events.add(StoreEvent.normal(isTrue(condition) ? "Paused" : "Resumed", condition.getMessage()));
             } else if (BAD.containsKey(type) && hasTurned) {
                 boolean isBad = condition.getStatus().equals(BAD.get(type));
                 boolean wasBad =
@@ -181,9 +171,9 @@ public final class StoreEvents {
                                 .getReason()
                                 .equals(Conditions.REPLACING_DISK); // an event was sent when the disk was removed
                 if (isBad && !isExpected) {
-                    events.add(Event.warning(condition.getReason(), condition.getMessage()));
+                    events.add(StoreEvent.warning(condition.getReason(), condition.getMessage()));
                 } else if (wasBad && !condition.getStatus().equals("Unknown")) {
-                    events.add(Event.normal(condition.getReason(), condition.getMessage()));
+                    events.add(StoreEvent.normal(condition.getReason(), condition.getMessage()));
                 }
             }
         }
@@ -196,14 +186,14 @@ public final class StoreEvents {
                 && !condition.getReason().equals(CertificateCheck.NONE);
     }
 
-    private static Optional<Event> ready(
+    private static Optional<StoreEvent> ready(
             Condition condition, Optional<Condition> old, boolean hasTurned, boolean isOtherReason) {
         if (isTrue(condition)) {
-            return hasTurned ? Optional.of(Event.normal("Ready", condition.getMessage())) : Optional.empty();
+            return hasTurned ? Optional.of(StoreEvent.normal("Ready", condition.getMessage())) : Optional.empty();
         }
         if (StoppedStore.REASONS.contains(condition.getReason())) {
             return isOtherReason
-                    ? Optional.of(Event.normal(condition.getReason(), condition.getMessage()))
+                    ? Optional.of(StoreEvent.normal(condition.getReason(), condition.getMessage()))
                     : Optional.empty();
         }
         if (RingOperation.isReason(condition.getReason())) {
@@ -211,13 +201,13 @@ public final class StoreEvents {
         }
         boolean wasTrue = old.map(StoreEvents::isTrue).orElse(false);
         if (wasTrue && !condition.getReason().equals(Conditions.ROLLOUT)) {
-            return Optional.of(Event.warning(condition.getReason(), condition.getMessage()));
+            return Optional.of(StoreEvent.warning(condition.getReason(), condition.getMessage()));
         }
         return isOtherReason
                 ? Optional.of(
                         STARTING.contains(condition.getReason())
-                                ? Event.normal(condition.getReason(), condition.getMessage())
-                                : Event.warning(condition.getReason(), condition.getMessage()))
+                                ? StoreEvent.normal(condition.getReason(), condition.getMessage())
+                                : StoreEvent.warning(condition.getReason(), condition.getMessage()))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.plan.ForcedRemoval;
@@ -18,10 +19,10 @@ import java.util.function.Consumer;
 final class AnnotationRequests {
     private final StoreApi api;
     private final Nodes nodes;
-    private final Consumer<StoreEvents.Event> events;
+    private final Consumer<StoreEvent> events;
     private boolean isDone;
 
-    AnnotationRequests(StoreApi api, Nodes nodes, Consumer<StoreEvents.Event> events) {
+    AnnotationRequests(StoreApi api, Nodes nodes, Consumer<StoreEvent> events) {
         this.api = api;
         this.nodes = nodes;
         this.events = events;

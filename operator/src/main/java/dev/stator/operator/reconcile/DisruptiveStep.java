@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.dependent.StoreApi;
@@ -34,7 +35,7 @@ final class DisruptiveStep {
     private final Nodes nodes;
     private final Set<Names> refusedEviction;
     private final ReconcilePass.Running running;
-    private final Consumer<StoreEvents.Event> events;
+    private final Consumer<StoreEvent> events;
     private boolean hasActed;
     private Optional<RolloutDecision> kept = Optional.empty();
 
@@ -43,7 +44,7 @@ final class DisruptiveStep {
             StoreApi api,
             ReconcilePass.Shared shared,
             ReconcilePass.Running running,
-            Consumer<StoreEvents.Event> events) {
+            Consumer<StoreEvent> events) {
         this.store = store;
         this.api = api;
         this.nodes = shared.nodes();

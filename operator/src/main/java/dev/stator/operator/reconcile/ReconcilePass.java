@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import static dev.stator.operator.reconcile.NextCheck.AT_ONCE;
 import static dev.stator.operator.reconcile.NextCheck.SOON;
 import static dev.stator.operator.reconcile.NextCheck.STUCK;
@@ -416,7 +417,7 @@ final class ReconcilePass {
         return status;
     }
 
-    private void record(StoreEvents.Event event) {
+    private void record(StoreEvent event) {
         shared.events().record(store, event, now);
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.Backup;
 import dev.stator.operator.api.BackupStatus.Unfinished;
 import dev.stator.operator.api.KeyValueStore;
@@ -75,7 +76,7 @@ final class StoreBackups {
      * @param isRestoring whether the store lacks data of its restore. It has no CronJob then, since a backup of it
      *     would become the newest one
      */
-    void write(JobTemplate template, boolean isRestoring, boolean isSuspended, Consumer<StoreEvents.Event> events) {
+    void write(JobTemplate template, boolean isRestoring, boolean isSuspended, Consumer<StoreEvent> events) {
         if (spec.isEmpty() || isRestoring) {
             attempt(() -> api.findIfAllowed(BackupObjects.named(store))
                     .filter(api::isOurs)
@@ -102,7 +103,7 @@ final class StoreBackups {
     }
 
     /** Gets a Job out of the way of later ones if Kubernetes does not. */
-    private void finish(JobRun run, Consumer<StoreEvents.Event> events) {
+    private void finish(JobRun run, Consumer<StoreEvent> events) {
         if (run.isStuck(now) && BackupReport.isRecorded(run, BackupReport.of(store.getStatus()))) {
             api.delete(run.job());
         } else {

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.JobApi;
@@ -58,7 +59,7 @@ final class StoreJobs {
         restore.get().want(objects);
     }
 
-    void write(ReconcilePass.Running running, StoreAddress address, Consumer<StoreEvents.Event> events) {
+    void write(ReconcilePass.Running running, StoreAddress address, Consumer<StoreEvent> events) {
         JobTemplate template = new JobTemplate(store, image, platform, address, running.pods());
         boolean areNodesServing =
                 !isNew && !store.getSpec().stopped() && running.seen().areMembersReady();

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.Links;
@@ -86,7 +87,7 @@ final class StoreLinks {
         return object instanceof NetworkPolicy policy ? NodeNetwork.withLinks(policy, plan.state()) : object;
     }
 
-    void write(TlsSecrets tls, Consumer<StoreEvents.Event> events) {
+    void write(TlsSecrets tls, Consumer<StoreEvent> events) {
         if (spec.isEmpty() && recorded.isEmpty()) {
             return;
         }
@@ -116,7 +117,7 @@ final class StoreLinks {
         return spec.isPresent() && usual.compareTo(CHECK) > 0 ? CHECK : usual;
     }
 
-    private void offer(Links links, TlsSecrets tls, Consumer<StoreEvents.Event> events) {
+    private void offer(Links links, TlsSecrets tls, Consumer<StoreEvent> events) {
         Optional<Service> live = api.service(names.link());
         if (!apply(LinkObjects.service(store, links, live), live)) {
             return;

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.RestoreSource;
@@ -76,7 +77,7 @@ final class StoreRestore {
         wanted.ifPresent(record -> objects.accept(RestoreObjects.record(store, record, seen.volumes()), object));
     }
 
-    void write(JobTemplate template, boolean areNodesServing, Consumer<StoreEvents.Event> events) {
+    void write(JobTemplate template, boolean areNodesServing, Consumer<StoreEvent> events) {
         if (spec.isEmpty()) {
             attempt(() -> remove(events));
         } else if (isUnfinished() && wanted.equals(recorded) && trouble.isEmpty()) {
@@ -102,7 +103,7 @@ final class StoreRestore {
     }
 
     /** The Job goes first, since only the record leads to it. */
-    private void remove(Consumer<StoreEvents.Event> events) {
+    private void remove(Consumer<StoreEvent> events) {
         if (recorded.isEmpty() || !api.isOurs(object.orElseThrow())) {
             return;
         }

@@ -1,5 +1,6 @@
 package dev.stator.operator.reconcile;
 
+import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.dependent.StoreApi;
@@ -21,11 +22,11 @@ import java.util.function.Consumer;
 final class VolumeSizes {
     private final KeyValueStore store;
     private final StoreApi api;
-    private final Consumer<StoreEvents.Event> events;
+    private final Consumer<StoreEvent> events;
     private final Instant now;
     private boolean hasActed;
 
-    VolumeSizes(KeyValueStore store, StoreApi api, Consumer<StoreEvents.Event> events, Instant now) {
+    VolumeSizes(KeyValueStore store, StoreApi api, Consumer<StoreEvent> events, Instant now) {
         this.store = store;
         this.api = api;
         this.events = events;

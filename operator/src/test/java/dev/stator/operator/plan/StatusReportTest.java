@@ -224,9 +224,9 @@ class StatusReportTest {
 
         assertSays(
                 status, "Ready False NodesNotReady", "Degraded True StoreInDoubt", "QuorumAvailable True EnoughOwners");
-        assertThat(Conditions.find(status.conditions(), "Ready").orElseThrow().getMessage())
+        assertThat(ConditionValue.find(status.conditions(), "Ready").orElseThrow().getMessage())
                 .contains("cart-std-1 (quarantined)");
-        assertThat(Conditions.find(status.conditions(), "Degraded")
+        assertThat(ConditionValue.find(status.conditions(), "Degraded")
                         .orElseThrow()
                         .getMessage())
                 .contains("cart-std-1 is quarantined after a disk rollback and serves no requests:"
@@ -387,7 +387,7 @@ class StatusReportTest {
     }
 
     private static Condition condition(KeyValueStoreStatus status, String type) {
-        return Conditions.find(status.conditions(), type).orElseThrow();
+        return ConditionValue.find(status.conditions(), type).orElseThrow();
     }
 
     private static String message(KeyValueStoreStatus status, String type) {
