@@ -1,5 +1,6 @@
 package dev.stator.cli;
 
+import dev.stator.cli.command.Subcommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

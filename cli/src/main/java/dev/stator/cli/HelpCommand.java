@@ -1,5 +1,6 @@
 package dev.stator.cli;
 
+import dev.stator.cli.command.Subcommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;

@@ -1,6 +1,6 @@
 /**
- * The {@code stator} command. Each subcommand is a class that reads options, calls a package below, and prints. {@link
- * dev.stator.cli.local} runs local clusters, {@link dev.stator.cli.bench} measures under load.
+ * The {@code stator} command. {@link dev.stator.cli.Main} chooses a subcommand from the packages below {@code command},
+ * which reads options and prints. {@code local}, {@code data}, {@code backup} and {@code bench} do the work.
  */
 @NullMarked
 package dev.stator.cli;

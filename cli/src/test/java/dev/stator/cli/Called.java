@@ -2,6 +2,8 @@ package dev.stator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.cli.command.Output;
+import dev.stator.cli.command.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

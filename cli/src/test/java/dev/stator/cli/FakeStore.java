@@ -30,7 +30,7 @@ import javax.net.ssl.SSLContext;
 /**
  * A store of one node on loopback that gives the answers of a test. It has an HTTPS port for users and an admin port.
  */
-final class FakeStore implements AutoCloseable {
+public final class FakeStore implements AutoCloseable {
     /** A recorded request. */
     record Asked(String method, String path, String context, String type, String body) {}
 
@@ -47,7 +47,7 @@ final class FakeStore implements AutoCloseable {
     private final AtomicInteger failures = new AtomicInteger();
     private volatile Optional<HttpHandler> handler = Optional.empty();
 
-    FakeStore(Path directory) throws Exception {
+    public FakeStore(Path directory) throws Exception {
         InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         CertificateAuthority authority = CertificateAuthority.create("test", Instant.now());
         ca = Files.writeString(
@@ -79,7 +79,7 @@ final class FakeStore implements AutoCloseable {
     }
 
     /** Sets the answer to all later requests. */
-    FakeStore answers(int newStatus, String newType, String newBody) {
+    public FakeStore answers(int newStatus, String newType, String newBody) {
         status = newStatus;
         type = newType;
         body = newBody;
@@ -93,7 +93,7 @@ final class FakeStore implements AutoCloseable {
     }
 
     /** Lets the next {@code requests} fail. */
-    FakeStore failsFirst(int requests) {
+    public FakeStore failsFirst(int requests) {
         failures.set(requests);
         return this;
     }
@@ -122,7 +122,7 @@ final class FakeStore implements AutoCloseable {
      * Writes the files of a local cluster whose only node is this server. The node has a process if {@code pid} is
      * present.
      */
-    Path asCluster(Path directory, Optional<Long> pid) throws IOException {
+    public Path asCluster(Path directory, Optional<Long> pid) throws IOException {
         Files.createDirectories(directory);
         Files.writeString(
                 directory.resolve("cluster.json"),
@@ -134,7 +134,7 @@ final class FakeStore implements AutoCloseable {
         return directory;
     }
 
-    List<Asked> asked() {
+    public List<Asked> asked() {
         return asked;
     }
 

@@ -2,6 +2,7 @@ package dev.stator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.cli.command.key.GetCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -191,7 +192,8 @@ class KeyCommandsTest {
         store.answers(404, PROBLEM, "{}");
         Called none = Called.with(store.called("get", "a", "b"));
         assertThat(none)
-                .isEqualTo(new Called(GetCommand.NOT_FOUND, "", "stator: 'a' has no value\nstator: 'b' has no value\n"));
+                .isEqualTo(
+                        new Called(GetCommand.NOT_FOUND, "", "stator: 'a' has no value\nstator: 'b' has no value\n"));
 
         store.answers(300, JSON, SIBLINGS);
         Called siblings = Called.with(store.called("get", "a", "b"));

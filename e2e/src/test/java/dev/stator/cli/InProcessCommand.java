@@ -2,6 +2,8 @@ package dev.stator.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.stator.cli.command.Output;
+import dev.stator.cli.command.Terminal;
 import dev.stator.e2e.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,10 +1,10 @@
 package dev.stator.node;
 
-import dev.stator.node.http.AdminServer;
 import dev.stator.node.http.HttpServer;
-import dev.stator.node.http.Listener;
-import dev.stator.node.http.PrometheusTelemetry;
 import dev.stator.node.http.StoreDescription;
+import dev.stator.node.http.admin.AdminServer;
+import dev.stator.node.http.admin.PrometheusTelemetry;
+import dev.stator.node.http.connection.Listener;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
 import dev.stator.node.kernel.NodeStatus;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.testkit.ArchitectureRules;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,7 +54,25 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry("wire", Set.of("version", "message", "port", "rollback", "kernel")),
             Map.entry("linkwire", Set.of("version", "message", "port", "kernel", "wire")),
             Map.entry("rocks", Set.of("version", "message", "port", "rollback", "kernel")),
-            Map.entry("http", Set.of("version", "message", "port", "view", "kernel")),
+            Map.entry("http.message", Set.of("version", "message", "port")),
+            Map.entry("http.connection", Set.of("message", "port", "http.message")),
+            Map.entry("http.key", Set.of("version", "message", "port", "kernel", "http.message")),
+            Map.entry(
+                    "http.batch", Set.of("version", "message", "port", "http.message", "http.connection", "http.key")),
+            Map.entry(
+                    "http",
+                    Set.of(
+                            "version",
+                            "port",
+                            "view",
+                            "kernel",
+                            "http.message",
+                            "http.connection",
+                            "http.key",
+                            "http.batch")),
+            Map.entry(
+                    "http.admin",
+                    Set.of("version", "message", "port", "view", "kernel", "http.message", "http.connection", "http")),
             Map.entry("tls", Set.of("version", "message", "port", "kernel")));
 
     ArchitectureTest() {
@@ -86,8 +106,8 @@ class ArchitectureTest extends ArchitectureRules {
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
         onlyIn(Set.of("rocks"), "org.rocksdb..").check(moduleClasses());
-        onlyIn(Set.of("wire", "linkwire", "http", "tls", ""), "io.netty..").check(moduleClasses());
-        onlyIn(Set.of("wire", "http", ""), "com.fasterxml..").check(moduleClasses());
+        onlyIn(httpAnd("wire", "linkwire", "tls", ""), "io.netty..").check(moduleClasses());
+        onlyIn(httpAnd("wire", ""), "com.fasterxml..").check(moduleClasses());
     }
 
     @Test
@@ -95,5 +115,10 @@ class ArchitectureTest extends ArchitectureRules {
         assertThat(mayImport("version", "port")).isFalse();
         assertThat(mayImport("replica", "coordinator")).isFalse();
         assertThat(mayImport("kernel", "rocks")).isFalse();
+    }
+
+    private static Set<String> httpAnd(String... others) {
+        return Stream.concat(MAP.keySet().stream().filter(name -> name.startsWith("http")), Stream.of(others))
+                .collect(Collectors.toSet());
     }
 }

@@ -18,17 +18,36 @@ import org.junit.jupiter.api.Test;
  */
 class ArchitectureTest extends ArchitectureRules {
     /** These packages are pure functions: no clock, random numbers, threads, files, sockets, logs or clients. */
-    private static final Set<String> PURE_PACKAGES = Set.of("plan", "link", "desired");
+    private static final Set<String> PURE_PACKAGES =
+            Set.of("plan.model", "plan.ring", "plan", "plan.backup", "plan.status", "link", "desired");
 
-    private static final Map<String, Set<String>> MAP = Map.of(
-            "api", Set.of(),
-            "certificate", Set.of(),
-            "plan", Set.of("api"),
-            "link", Set.of("api", "plan"),
-            "desired", Set.of("api", "plan", "link", "certificate"),
-            "dependent", Set.of("api", "plan", "desired"),
-            "admin", Set.of("plan", "certificate"),
-            "reconcile", Set.of("api", "plan", "link", "desired", "dependent", "admin"));
+    private static final Map<String, Set<String>> MAP = Map.ofEntries(
+            Map.entry("api", Set.of()),
+            Map.entry("certificate", Set.of()),
+            Map.entry("plan.model", Set.of("api")),
+            Map.entry("plan.ring", Set.of("api", "plan.model")),
+            Map.entry("plan.backup", Set.of("api", "plan.model")),
+            Map.entry("plan", Set.of("api", "plan.model", "plan.ring")),
+            Map.entry("plan.status", Set.of("api", "plan.model", "plan.ring", "plan.backup", "plan")),
+            Map.entry("link", Set.of("api", "plan.model", "plan.status")),
+            Map.entry("desired", Set.of("api", "certificate", "link", "plan", "plan.backup", "plan.model")),
+            Map.entry(
+                    "dependent",
+                    Set.of("api", "desired", "plan", "plan.backup", "plan.model", "plan.ring", "plan.status")),
+            Map.entry("admin", Set.of("certificate", "plan.model")),
+            Map.entry(
+                    "reconcile",
+                    Set.of(
+                            "admin",
+                            "api",
+                            "dependent",
+                            "desired",
+                            "link",
+                            "plan",
+                            "plan.backup",
+                            "plan.model",
+                            "plan.ring",
+                            "plan.status")));
 
     ArchitectureTest() {
         super("dev.stator.operator", Set.of("dev.stator.ring"), MAP);
@@ -85,10 +104,10 @@ class ArchitectureTest extends ArchitectureRules {
     void librariesAreUsedOnlyInTheirPackages() {
         onlyIn(Set.of("reconcile", ""), "io.javaoperatorsdk..").check(moduleClasses());
         onlyIn(Set.of("certificate"), "org.bouncycastle..").check(moduleClasses());
-        onlyIn(Set.of("plan"), "com.cronutils..").check(moduleClasses());
+        onlyIn(Set.of("plan.backup"), "com.cronutils..").check(moduleClasses());
         onlyIn(Set.of(""), "io.prometheus..").check(moduleClasses());
         noClasses()
-                .that(areIn(Set.of("api", "certificate", "plan", "link", "desired", "admin")))
+                .that(areIn(PURE_PACKAGES).or(areIn(Set.of("api", "certificate", "admin"))))
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(KubernetesClient.class)

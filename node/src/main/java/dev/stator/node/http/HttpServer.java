@@ -1,5 +1,18 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.batch.BatchResource;
+import dev.stator.node.http.connection.ConnectionWatch;
+import dev.stator.node.http.connection.DateLine;
+import dev.stator.node.http.connection.ExchangeHandler;
+import dev.stator.node.http.connection.Http2Ending;
+import dev.stator.node.http.connection.Http2Pings;
+import dev.stator.node.http.connection.Listener;
+import dev.stator.node.http.connection.LoopPolls;
+import dev.stator.node.http.connection.PlainText;
+import dev.stator.node.http.key.KeyListResource;
+import dev.stator.node.http.key.KeyResource;
+import dev.stator.node.http.message.BodyBudget;
+import dev.stator.node.http.message.Incoming;
 import dev.stator.node.kernel.Gateway;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
@@ -48,15 +61,18 @@ public final class HttpServer {
      * @param unreadMillis a client that reads nothing of an answer for this time loses its connection
      */
     public record Limits(long bodyBytes, long answerBytes, long unreadMillis) {
-        ExchangeHandler.Budgets budgets(Telemetry telemetry) {
+        public ExchangeHandler.Budgets budgets(Telemetry telemetry) {
             return new ExchangeHandler.Budgets(
-                    new BodyBudget(bodyBytes, telemetry), new BodyBudget(answerBytes, telemetry), unreadMillis, telemetry);
+                    new BodyBudget(bodyBytes, telemetry),
+                    new BodyBudget(answerBytes, telemetry),
+                    unreadMillis,
+                    telemetry);
         }
     }
 
     /**
-     * The decoder of HTTP/2 accepts larger headers than {@link Incoming#HEADERS_MAX_BYTES}, so that the node can refuse them
-     * with a problem. Beyond this limit, Netty sends a bare 431 or closes the connection.
+     * The decoder of HTTP/2 accepts larger headers than {@link Incoming} does, so that the node can refuse them with a
+     * problem. Beyond this limit, Netty sends a bare 431 or closes the connection.
      */
     private static final int HEADERS_READ_MAX_BYTES = 4 * Incoming.HEADERS_MAX_BYTES;
 
@@ -73,7 +89,7 @@ public final class HttpServer {
     // Netty closes a connection with more pipelined requests; its default is 128. One read contains fewer than this
     // limit.
     private static final int PIPELINED_MAX = 8 * 1024;
-    static final int IDLE_SECONDS = 300;
+    public static final int IDLE_SECONDS = 300;
 
     private final Router router;
     private final ExchangeHandler.Budgets budgets;
@@ -120,7 +136,7 @@ public final class HttpServer {
     }
 
     /** The codec of one HTTP/1.1 connection. */
-    static HttpServerCodec codec() {
+    public static HttpServerCodec codec() {
         return new HttpServerCodec(
                 new HttpDecoderConfig()
                         .setMaxInitialLineLength(Incoming.TARGET_MAX_BYTES)

@@ -1,5 +1,10 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.message.Answer;
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Json;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.http.message.Refused;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
@@ -19,13 +24,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code /v1/ring}, {@code /v1/ring/locate/{key}} and {@code /v1/store} (docs/API.md). Any thread. */
-final class RingResource {
+public final class RingResource {
     private static final int FALLBACKS_SHOWN = 5;
 
     private final Supplier<Optional<ClusterView>> view;
     private final StoreDescription store;
 
-    RingResource(Supplier<Optional<ClusterView>> view, StoreDescription store) {
+    public RingResource(Supplier<Optional<ClusterView>> view, StoreDescription store) {
         this.view = view;
         this.store = store;
     }
@@ -53,7 +58,7 @@ final class RingResource {
     }
 
     /** The ring's members with their shares, also for the admin port. */
-    static List<Map<String, Object>> members(ClusterView view) {
+    public static List<Map<String, Object>> members(ClusterView view) {
         RingState ring = view.ring();
         Map<DiskId, Double> target = Shares.target(ring);
         Map<DiskId, Double> actual = Shares.actual(ring);
@@ -92,7 +97,7 @@ final class RingResource {
     }
 
     /** The key's partition and owners, also for the console. */
-    Map<String, Object> location(Key key) throws Refused {
+    public Map<String, Object> location(Key key) throws Refused {
         ClusterView now = currentView();
         RingState ring = now.ring();
         PreferenceList list = PreferenceList.of(ring, key);

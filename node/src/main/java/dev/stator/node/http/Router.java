@@ -1,5 +1,18 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.batch.BatchResource;
+import dev.stator.node.http.key.KeyListResource;
+import dev.stator.node.http.key.KeyResource;
+import dev.stator.node.http.key.Preconditions;
+import dev.stator.node.http.key.RequestOptions;
+import dev.stator.node.http.message.Accept;
+import dev.stator.node.http.message.Answer;
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Incoming;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.http.message.Refused;
+import dev.stator.node.http.message.Resources;
+import dev.stator.node.http.message.Target;
 import dev.stator.node.port.Requester;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

@@ -1,5 +1,9 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.key.Checksums;
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Incoming;
+import dev.stator.node.http.message.Refused;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.Arrays;

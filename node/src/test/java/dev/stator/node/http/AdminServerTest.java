@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.node.http.admin.AdminServer;
+import dev.stator.node.http.admin.PrometheusTelemetry;
+import dev.stator.node.http.connection.Listener;
 import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.NodeStatus;

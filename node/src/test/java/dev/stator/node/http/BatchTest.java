@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.stator.node.http.batch.BatchField;
+import dev.stator.node.http.batch.BatchRun;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.ReadOutcome;

@@ -3,6 +3,7 @@ package dev.stator.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.node.http.message.Target;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.ReadOutcome;

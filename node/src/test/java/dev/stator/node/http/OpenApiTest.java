@@ -2,6 +2,8 @@ package dev.stator.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.http.batch.BatchField;
+import dev.stator.node.http.message.Problem;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import java.io.IOException;
 import java.net.http.HttpResponse;

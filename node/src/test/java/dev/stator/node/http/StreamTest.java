@@ -2,6 +2,8 @@ package dev.stator.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.http.admin.PrometheusTelemetry;
+import dev.stator.node.http.connection.Http2Ending;
 import dev.stator.node.message.WriteOutcome;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2Error;

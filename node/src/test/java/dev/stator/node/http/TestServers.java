@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.connection.Listener;
 import dev.stator.node.kernel.Gateway;
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.message.ClientWrite;

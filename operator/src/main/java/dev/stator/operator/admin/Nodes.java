@@ -2,7 +2,7 @@ package dev.stator.operator.admin;
 
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.Credential;
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package dev.stator.operator.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;

@@ -1,7 +1,7 @@
 package dev.stator.operator.dependent;
 
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.Volume;
+import dev.stator.operator.plan.model.Volume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
 import io.fabric8.kubernetes.api.model.Quantity;

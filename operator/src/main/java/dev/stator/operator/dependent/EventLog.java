@@ -1,10 +1,9 @@
 package dev.stator.operator.dependent;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Digest;
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,11 +1,10 @@
 package dev.stator.operator.dependent;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.JobRun;
-import dev.stator.operator.plan.JobStep;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.backup.JobRun;
+import dev.stator.operator.plan.backup.JobStep;
+import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -6,7 +6,7 @@ import dev.stator.operator.api.NodePool;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.RingDocument;
 import dev.stator.operator.desired.StoreObjects;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;

@@ -5,7 +5,7 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.GivenCertificate;
 import dev.stator.operator.certificate.VouchedNames;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

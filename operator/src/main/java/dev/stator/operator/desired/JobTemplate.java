@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.PodSecurity;
 import dev.stator.operator.api.PodSettings;
-import dev.stator.operator.plan.JobRun;
+import dev.stator.operator.plan.backup.JobRun;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvFromSource;

@@ -1,6 +1,6 @@
 package dev.stator.operator.desired;
 
-import dev.stator.operator.plan.Volume;
+import dev.stator.operator.plan.model.Volume;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;

@@ -11,7 +11,7 @@ import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.Credential;
 import dev.stator.operator.link.LinkCopy;
 import dev.stator.operator.link.LinkState;
-import dev.stator.operator.plan.Volume;
+import dev.stator.operator.plan.model.Volume;
 import dev.stator.ring.link.LinksDocument;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -2,9 +2,9 @@ package dev.stator.operator.desired;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.RestoreSource;
-import dev.stator.operator.plan.RestoreRecord;
-import dev.stator.operator.plan.RestoreStep;
-import dev.stator.operator.plan.Volume;
+import dev.stator.operator.plan.backup.RestoreRecord;
+import dev.stator.operator.plan.backup.RestoreStep;
+import dev.stator.operator.plan.model.Volume;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

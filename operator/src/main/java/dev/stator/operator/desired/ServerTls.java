@@ -4,7 +4,7 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.GivenCertificate;
 import dev.stator.operator.certificate.ServerNames;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Instant;

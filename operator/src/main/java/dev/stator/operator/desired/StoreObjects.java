@@ -5,7 +5,7 @@ import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
 import dev.stator.operator.plan.FixedSettings;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;

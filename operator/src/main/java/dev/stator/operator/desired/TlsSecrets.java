@@ -10,7 +10,7 @@ import dev.stator.operator.certificate.GivenCertificate;
 import dev.stator.operator.certificate.InternodeIdentity;
 import dev.stator.operator.certificate.Renewal;
 import dev.stator.operator.certificate.VouchedNames;
-import dev.stator.operator.plan.CertificateEnds;
+import dev.stator.operator.plan.model.CertificateEnds;
 import dev.stator.ring.change.RebalanceSettings;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;

@@ -1,11 +1,10 @@
 package dev.stator.operator.link;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.Links;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.NodePod;
-import dev.stator.operator.plan.Observed;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.ring.link.LinkReport;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,12 @@
 package dev.stator.operator.link;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
-import dev.stator.operator.plan.ConditionValue;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.ring.link.LinkReport;
 import dev.stator.ring.link.LinkReport.State;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,5 +1,7 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

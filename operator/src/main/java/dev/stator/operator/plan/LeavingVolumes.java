@@ -1,5 +1,8 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,9 +13,9 @@ import java.util.stream.Collectors;
  * is deleted, and a deletion cannot be taken back. So all pods stay until a person has decided: with its pod the node's
  * data would go.
  */
-final class LeavingVolumes {
+public final class LeavingVolumes {
     /** Why a store is degraded that is about to lose a volume. */
-    static final String REASON = "VolumeLeaving";
+    public static final String REASON = "VolumeLeaving";
 
     private LeavingVolumes() {}
 
@@ -26,7 +29,7 @@ final class LeavingVolumes {
     }
 
     /** Returns what a person has to know, if there are such volumes. */
-    static Optional<Hold> hold(Observed seen) {
+    public static Optional<Hold> hold(Observed seen) {
         Set<String> nodes = nodes(seen);
         List<String> volumes = seen.volumes().stream()
                 .filter(volume -> nodes.contains(volume.node()))

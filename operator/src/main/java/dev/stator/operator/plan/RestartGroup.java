@@ -1,5 +1,7 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.plan.model.Members;
+import dev.stator.operator.plan.model.NodePod;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;

@@ -1,5 +1,13 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Members;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.NodeReport;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.PoolState;
+import dev.stator.operator.plan.model.RingHealth;
+import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import java.util.ArrayList;

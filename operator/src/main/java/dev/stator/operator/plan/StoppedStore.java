@@ -3,6 +3,10 @@ package dev.stator.operator.plan;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.ring.PoolSizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,13 +20,13 @@ import java.util.TreeMap;
  * other, the last nodes would keep writes for those that are gone. Volumes, certificates and the ring stay, and the
  * ring does not change.
  */
-final class StoppedStore {
-    static final String STOPPING = "Stopping";
-    static final String STOPPED = "Stopped";
-    static final String STARTING = "Starting";
+public final class StoppedStore {
+    public static final String STOPPING = "Stopping";
+    public static final String STOPPED = "Stopped";
+    public static final String STARTING = "Starting";
 
     /** The reasons of conditions while a store stops, is stopped or starts again. None of them is a fault. */
-    static final Set<String> REASONS = Set.of(STOPPING, STOPPED, STARTING);
+    public static final Set<String> REASONS = Set.of(STOPPING, STOPPED, STARTING);
 
     /** A node that is not ready this long after the start counts as missing. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
@@ -50,7 +54,7 @@ final class StoppedStore {
      *
      * @param notReady says which nodes are not ready, if there are any
      */
-    static Optional<Hold> phase(KeyValueStore store, Observed seen, Optional<String> notReady, Instant now) {
+    public static Optional<Hold> phase(KeyValueStore store, Observed seen, Optional<String> notReady, Instant now) {
         if (!isStopped(store, seen)) {
             return notReady.filter(nodes -> seen.ring().isPresent() && hasJustStarted(store, now))
                     .map(nodes -> Hold.waiting(STARTING, "the store is starting: " + nodes));

@@ -1,6 +1,14 @@
 package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Members;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.ring.ForcedRemoval;
+import dev.stator.operator.plan.ring.PlanApproval;
+import dev.stator.operator.plan.ring.PoolSizes;
+import dev.stator.operator.plan.ring.RingDecision;
+import dev.stator.operator.plan.ring.RollbackDecision;
 import dev.stator.ring.RingState;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +130,7 @@ public record StorePlan(
     }
 
     /** Returns what a person has to do, the most urgent first. */
-    Optional<Hold> stuck() {
+    public Optional<Hold> stuck() {
         return refused.or(ring::stuck);
     }
 }

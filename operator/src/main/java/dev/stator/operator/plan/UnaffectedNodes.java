@@ -1,5 +1,7 @@
 package dev.stator.operator.plan;
 
+import dev.stator.operator.plan.model.Members;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;

@@ -2,6 +2,10 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Volume;
+import dev.stator.operator.plan.ring.PoolSizes;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +25,7 @@ import java.util.TreeSet;
  * @param stuck volumes that cannot have the size, by name, with the reason
  */
 public record VolumeGrowth(List<Growth> growths, List<String> growing, SortedMap<String, String> stuck) {
-    static final String CANNOT = "VolumesCannotGrow";
+    public static final String CANNOT = "VolumesCannotGrow";
 
     /** No volume grows. */
     static final VolumeGrowth NONE = new VolumeGrowth(List.of(), List.of(), new TreeMap<>());
@@ -100,7 +104,7 @@ public record VolumeGrowth(List<Growth> growths, List<String> growing, SortedMap
     }
 
     /** Returns what a person has to know of volumes that cannot grow. */
-    Optional<Hold> hold() {
+    public Optional<Hold> hold() {
         List<String> reasons = new ArrayList<>();
         for (String reason : new TreeSet<>(stuck.values())) {
             List<String> volumes = stuck.keySet().stream()

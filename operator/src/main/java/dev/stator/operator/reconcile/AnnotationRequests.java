@@ -1,13 +1,13 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.dependent.StoreApi;
-import dev.stator.operator.plan.ForcedRemoval;
-import dev.stator.operator.plan.PlanApproval;
-import dev.stator.operator.plan.RollbackDecision;
-import dev.stator.operator.plan.StoreEvents;
 import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.model.StoreEvent;
+import dev.stator.operator.plan.ring.ForcedRemoval;
+import dev.stator.operator.plan.ring.PlanApproval;
+import dev.stator.operator.plan.ring.RollbackDecision;
+import dev.stator.operator.plan.status.StoreEvents;
 import dev.stator.ring.DiskId;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;

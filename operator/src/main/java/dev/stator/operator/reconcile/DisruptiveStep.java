@@ -1,19 +1,19 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.RingDocument;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.NodePod;
-import dev.stator.operator.plan.Observed;
-import dev.stator.operator.plan.RingDecision;
-import dev.stator.operator.plan.RingRecipients;
 import dev.stator.operator.plan.RolloutDecision;
-import dev.stator.operator.plan.StoreEvents;
 import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.StoreEvent;
+import dev.stator.operator.plan.ring.RingDecision;
+import dev.stator.operator.plan.ring.RingRecipients;
+import dev.stator.operator.plan.status.StoreEvents;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,6 +1,6 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.SilentDisks;

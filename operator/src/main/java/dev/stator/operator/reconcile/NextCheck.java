@@ -2,9 +2,9 @@ package dev.stator.operator.reconcile;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
-import dev.stator.operator.plan.RingDecision;
-import dev.stator.operator.plan.StatusReport;
 import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.ring.RingDecision;
+import dev.stator.operator.plan.status.StatusReport;
 import java.time.Duration;
 
 /** Chooses the time until the next check of a store. */

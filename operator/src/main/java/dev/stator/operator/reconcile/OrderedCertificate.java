@@ -7,7 +7,7 @@ import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.CertificateOrder;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.ServerTls;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;

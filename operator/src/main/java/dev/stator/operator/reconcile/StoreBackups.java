@@ -1,6 +1,5 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.Backup;
 import dev.stator.operator.api.BackupStatus.Unfinished;
 import dev.stator.operator.api.KeyValueStore;
@@ -11,13 +10,13 @@ import dev.stator.operator.desired.BackupObjects;
 import dev.stator.operator.desired.JobTemplate;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.PodPatch;
-import dev.stator.operator.plan.BackupReport;
-import dev.stator.operator.plan.BackupSchedule;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.JobRun;
-import dev.stator.operator.plan.JobStep;
-import dev.stator.operator.plan.StoreEvents;
-import dev.stator.operator.plan.UnfinishedBackup;
+import dev.stator.operator.plan.backup.BackupReport;
+import dev.stator.operator.plan.backup.BackupSchedule;
+import dev.stator.operator.plan.backup.JobRun;
+import dev.stator.operator.plan.backup.JobStep;
+import dev.stator.operator.plan.backup.UnfinishedBackup;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import java.time.Instant;
 import java.util.List;

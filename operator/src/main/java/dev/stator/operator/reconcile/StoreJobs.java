@@ -1,6 +1,5 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.JobApi;
@@ -8,9 +7,9 @@ import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.JobTemplate;
 import dev.stator.operator.desired.Platform;
 import dev.stator.operator.desired.StoreAddress;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.Observed;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;

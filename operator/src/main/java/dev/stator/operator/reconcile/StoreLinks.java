@@ -1,6 +1,5 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.Links;
@@ -13,9 +12,9 @@ import dev.stator.operator.link.LinkCopy;
 import dev.stator.operator.link.LinkPlan;
 import dev.stator.operator.link.LinkState;
 import dev.stator.operator.link.LinkStatus;
-import dev.stator.operator.plan.Hold;
-import dev.stator.operator.plan.Observed;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;

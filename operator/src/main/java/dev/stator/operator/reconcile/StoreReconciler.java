@@ -10,7 +10,7 @@ import dev.stator.operator.dependent.JobApi;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.Platform;
-import dev.stator.operator.plan.StoreEvents;
+import dev.stator.operator.plan.status.StoreEvents;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;

@@ -1,14 +1,14 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.plan.StoreEvent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.dependent.VolumeApi;
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.Observed;
-import dev.stator.operator.plan.StoreEvents;
 import dev.stator.operator.plan.VolumeGrowth;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.StoreEvent;
+import dev.stator.operator.plan.status.StoreEvents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;

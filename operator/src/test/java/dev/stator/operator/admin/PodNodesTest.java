@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.RingEpoch;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
 import dev.stator.operator.api.NodePool;
-import dev.stator.operator.plan.RestoreRecord;
+import dev.stator.operator.plan.backup.RestoreRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
-import dev.stator.operator.plan.Hold;
+import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;

@@ -1,7 +1,7 @@
 package dev.stator.operator.fake;
 
 import dev.stator.operator.admin.Nodes;
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;

@@ -4,7 +4,7 @@ import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.dependent.Installation;
 import dev.stator.operator.desired.Platform;
-import dev.stator.operator.plan.NodeReport;
+import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.reconcile.StoreReconciler;
 import dev.stator.operator.reconcile.UpgradeTurns;
 import dev.stator.ring.DiskId;

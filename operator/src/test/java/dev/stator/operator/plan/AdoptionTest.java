@@ -2,6 +2,7 @@ package dev.stator.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package dev.stator.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;

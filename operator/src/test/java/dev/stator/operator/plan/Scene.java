@@ -2,6 +2,12 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.Carts;
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.NodeReport;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.PoolState;
+import dev.stator.operator.plan.model.Volume;
+import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
@@ -25,9 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A store {@code cart} with three nodes, as an operator could observe it. Each method changes one property. */
-final class Scene {
-    static final String CLUSTER = "cluster";
-    static final String TEMPLATE = "new";
+public final class Scene {
+    public static final String CLUSTER = "cluster";
+    public static final String TEMPLATE = "new";
 
     private Optional<RingState> ring = Optional.empty();
     private Optional<RingState> heldRing = Optional.empty();
@@ -41,7 +47,7 @@ final class Scene {
      * Returns a scene with three pods of the newest template. They have reported their stores, and there is no ring
      * yet.
      */
-    static Scene threeNodes() {
+    public static Scene threeNodes() {
         Scene scene = new Scene();
         scene.pools.put("std", new PoolState(3, TEMPLATE, true, Optional.empty()));
         for (int i = 0; i < 3; i++) {
@@ -53,7 +59,7 @@ final class Scene {
     }
 
     /** Returns a settled scene: the first ring is recorded, and all nodes report it. */
-    static Scene serving() {
+    public static Scene serving() {
         Scene scene = threeNodes();
         RingState first = ((RingDecision.Publish) scene.decideRing()).ring();
         scene.recorded(first);
@@ -63,52 +69,52 @@ final class Scene {
         return scene;
     }
 
-    static String node(int ordinal) {
+    public static String node(int ordinal) {
         return "cart-std-" + ordinal;
     }
 
-    static DiskId diskOf(int ordinal) {
+    public static DiskId diskOf(int ordinal) {
         return new DiskId(7, ordinal + 1);
     }
 
-    static KeyValueStore cart(int replicas, int weight) {
+    public static KeyValueStore cart(int replicas, int weight) {
         return cart("{name: std, replicas: %d, capacityWeight: %d}".formatted(replicas, weight));
     }
 
-    static KeyValueStore cart(String pools) {
+    public static KeyValueStore cart(String pools) {
         return Carts.withSpec("partitions: 16, nodePools: [" + pools + "]");
     }
 
-    static KeyValueStore cart() {
+    public static KeyValueStore cart() {
         return cart(3, 100);
     }
 
-    Scene recorded(RingState now) {
+    public Scene recorded(RingState now) {
         ring = Optional.of(now);
         return this;
     }
 
-    Scene notRecorded() {
+    public Scene notRecorded() {
         ring = Optional.empty();
         return this;
     }
 
-    Scene held(RingState newest) {
+    public Scene held(RingState newest) {
         heldRing = Optional.of(newest);
         return this;
     }
 
-    Scene silent(int ordinal) {
+    public Scene silent(int ordinal) {
         reports.remove(node(ordinal));
         return this;
     }
 
-    Scene pod(int ordinal, String template, boolean isReady) {
+    public Scene pod(int ordinal, String template, boolean isReady) {
         return pod(ordinal, template, isReady, Optional.empty());
     }
 
     /** Adds a pod that Kubernetes ends. */
-    Scene endingPod(int ordinal, Instant endsBy) {
+    public Scene endingPod(int ordinal, Instant endsBy) {
         return pod(ordinal, TEMPLATE, false, Optional.of(endsBy));
     }
 
@@ -127,7 +133,7 @@ final class Scene {
         return this;
     }
 
-    Scene noPod(int ordinal) {
+    public Scene noPod(int ordinal) {
         pods.remove(node(ordinal));
         return this;
     }
@@ -149,35 +155,35 @@ final class Scene {
         return this;
     }
 
-    Scene report(int ordinal, Optional<RingState> holds) {
+    public Scene report(int ordinal, Optional<RingState> holds) {
         return report(ordinal, diskOf(ordinal), CLUSTER, holds);
     }
 
-    Scene report(int ordinal, DiskId diskId, String clusterId, Optional<RingState> holds) {
+    public Scene report(int ordinal, DiskId diskId, String clusterId, Optional<RingState> holds) {
         reports.put(node(ordinal), new Report(diskId, clusterId, holds));
         return this;
     }
 
     /** Sets the hint bytes and the due comparisons that a node reports. */
-    Scene says(int ordinal, OptionalLong hintedBytes, OptionalLong treePairsDue) {
+    public Scene says(int ordinal, OptionalLong hintedBytes, OptionalLong treePairsDue) {
         reported(ordinal).hintedBytes = hintedBytes;
         reported(ordinal).treePairsDue = treePairsDue;
         return this;
     }
 
     /** Puts the store of a node in doubt. Its pod is not ready. */
-    Scene quarantine(int ordinal) {
+    public Scene quarantine(int ordinal) {
         reported(ordinal).quarantine = Optional.of("others have heard of 9 groups");
         return pod(ordinal, TEMPLATE, false);
     }
 
-    Scene ofFirstVersion(int ordinal) {
+    public Scene ofFirstVersion(int ordinal) {
         reported(ordinal).isOfFirstVersion = true;
         return this;
     }
 
     /** Lets a node reach none of these. */
-    Scene cutOff(int ordinal, Integer... others) {
+    public Scene cutOff(int ordinal, Integer... others) {
         reported(ordinal).unreachable = Stream.of(others).map(Scene::diskOf).collect(Collectors.toSet());
         return this;
     }
@@ -186,26 +192,26 @@ final class Scene {
         return Objects.requireNonNull(reports.get(node(ordinal)));
     }
 
-    Scene zone(int ordinal, String zone) {
+    public Scene zone(int ordinal, String zone) {
         zones.put(node(ordinal), zone);
         return this;
     }
 
-    RingState ring() {
+    public RingState ring() {
         return ring.orElseThrow();
     }
 
-    Observed seen() {
+    public Observed seen() {
         SortedMap<String, NodeReport> said = new TreeMap<>();
         reports.forEach((node, report) -> said.put(node, report.now()));
         return new Observed(CLUSTER, ring, heldRing, pools, pods, said, zones, volumes, Map.of(), Set.of());
     }
 
-    RingDecision decideRing() {
+    public RingDecision decideRing() {
         return decideRing(cart());
     }
 
-    RingDecision decideRing(KeyValueStore store) {
+    public RingDecision decideRing(KeyValueStore store) {
         return RingDecision.decide(store, seen(), node -> new Endpoint(node, 8443, 7000));
     }
 
@@ -218,7 +224,7 @@ final class Scene {
     }
 
     /** Returns the same ring one epoch later. */
-    static RingState next(RingState ring) {
+    public static RingState next(RingState ring) {
         return new RingState(
                 ring.clusterId(),
                 ring.epoch().next(),
@@ -229,7 +235,7 @@ final class Scene {
     }
 
     /** Returns the ring one epoch later, after this node has left. Its replicas are on the disk of the next node. */
-    static RingState without(RingState ring, int ordinal) {
+    public static RingState without(RingState ring, int ordinal) {
         DiskId gone = diskOf(ordinal);
         List<Member> members = ring.members().values().stream()
                 .map(member -> member.id().equals(gone) ? member.withState(Member.State.LEFT) : member)
@@ -247,7 +253,7 @@ final class Scene {
     }
 
     /** Returns another ring of the same epoch. */
-    static RingState twin(RingState ring) {
+    public static RingState twin(RingState ring) {
         return new RingState(
                 ring.clusterId(),
                 ring.epoch(),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.api.Carts;
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

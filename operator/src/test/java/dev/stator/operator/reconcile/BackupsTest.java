@@ -8,7 +8,7 @@ import dev.stator.operator.api.BackupStatus;
 import dev.stator.operator.api.JobFailure;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeJobs;
-import dev.stator.operator.plan.JobRun;
+import dev.stator.operator.plan.backup.JobRun;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;

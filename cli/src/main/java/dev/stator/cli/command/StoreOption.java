@@ -1,0 +1,158 @@
+package dev.stator.cli.command;
+
+import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.local.ClusterDirectory;
+import dev.stator.cli.local.ClusterFile;
+import dev.stator.cli.local.Failure;
+import dev.stator.client.Address;
+import dev.stator.client.ClientConfig;
+import dev.stator.client.Patience;
+import dev.stator.client.StatorClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Options that name the store of a command: one at an address, else the local cluster. */
+public final class StoreOption {
+    private static final Pattern MORE_THAN_AN_ADDRESS = Pattern.compile("(https://)?[^/]*@.*|.*[?#].*");
+
+    /** A command for many keys waits this long for the store, or for that many timeouts if this is longer. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static final int PATIENCE_TIMEOUTS = 9;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "A node, the Service or a gateway, such as https://host:8443 or https://gateway:443/cart.")
+    private @Nullable String endpoint;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description = "The CA of that store's certificates, in PEM (default: those of the system).")
+    private @Nullable Path ca;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "How long an operation may take, as 500ms or 2s (default: 5s, at most 10s).")
+    private String timeout = "5s";
+
+    @Mixin
+    private GatewayOption gateway = new GatewayOption();
+
+    @Mixin
+    private DataOption data = new DataOption();
+
+    /** Opens a client, which the caller closes. */
+    public StatorClient client() throws Failure, UsageException {
+        return open(config().withoutRing());
+    }
+
+    /** Opens a client for work on many keys, which waits through outages and rate limits. The caller closes it. */
+    public StatorClient patientClient() throws Failure, UsageException {
+        return open(patient(config()));
+    }
+
+    public ClientConfig patient(ClientConfig config) {
+        Duration timeouts = config.timeout().multipliedBy(PATIENCE_TIMEOUTS);
+        return config.withPatience(new Patience(
+                timeouts.compareTo(PATIENCE) > 0 ? timeouts : PATIENCE, line -> warn(PrintableText.all(line))));
+    }
+
+    /** Opens a client, which the caller closes. */
+    public static StatorClient open(ClientConfig config) throws Failure {
+        try {
+            return StatorClient.openWithCallbacksOnLoop(config);
+        } catch (IllegalArgumentException e) { // a file holds no certificate or key
+            String reason = String.valueOf(e.getMessage());
+            throw new Failure(
+                    reason
+                            + (reason.startsWith("the CA")
+                                    ? "; --ca FILE names the CA of the store's certificates"
+                                    : ""),
+                    e);
+        }
+    }
+
+    public ClientConfig config() throws Failure, UsageException {
+        Duration wanted = duration(); // wrong usage is reported before a missing cluster
+        if (endpoint == null) {
+            if (gateway.isGiven()) {
+                throw new UsageException("the options for a gateway need --endpoint URL");
+            }
+            ClusterFile cluster = ClusterFile.read(directory());
+            List<Address> addresses = new ArrayList<>();
+            for (ClusterFile.Node node : cluster.nodes()) {
+                if (node.pid().isPresent()) {
+                    addresses.add(Address.parse(node.url()));
+                }
+            }
+            if (addresses.isEmpty()) {
+                throw new Failure("no node of '" + cluster.name() + "' runs; start it with "
+                        + directory().command("up"));
+            }
+            if (ca != null) {
+                warn("--ca is ignored without --endpoint: this is the local cluster in "
+                        + directory().root());
+            }
+            return config(addresses, Optional.of(cluster.ca()), wanted);
+        }
+        Address address = address(endpoint);
+        if (MORE_THAN_AN_ADDRESS.matcher(endpoint).matches()) {
+            warn("all of --endpoint but " + address + " is ignored");
+        }
+        if (data.isGiven()) {
+            warn("--data is ignored with --endpoint");
+        }
+        return gateway.addedTo(config(List.of(address), Optional.ofNullable(ca), wanted));
+    }
+
+    private void warn(String text) {
+        ((Subcommand) command.userObject()).terminal().warn(text);
+    }
+
+    private static Address address(String text) throws UsageException {
+        try {
+            return Address.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw UsageException.because(e);
+        }
+    }
+
+    private static ClientConfig config(List<Address> addresses, Optional<Path> authority, Duration timeout)
+            throws Failure {
+        Optional<String> trusted =
+                authority.isPresent() ? Optional.of(TextFile.read(authority.get())) : Optional.empty();
+        return new ClientConfig(addresses, trusted, timeout, 64, true);
+    }
+
+    private Duration duration() throws UsageException {
+        Duration wanted = Durations.parse(timeout)
+                .orElseThrow(() -> new UsageException("--timeout must be like 500ms or 2s, not '" + timeout + "'"));
+        if (wanted.isZero() || wanted.compareTo(ClientConfig.TIMEOUT_MAX) > 0) {
+            throw new UsageException("--timeout must be 1ms to 10s, not " + timeout);
+        }
+        return wanted;
+    }
+
+    public boolean isLocal() {
+        return endpoint == null;
+    }
+
+    public ClusterDirectory directory() throws Failure {
+        return data.directory();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.stator.cli.command.bulk;
+
+import dev.stator.cli.command.Terminal;
+import dev.stator.cli.command.key.Keys;
+import dev.stator.cli.data.BatchReport;
+import dev.stator.cli.local.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Tells the user how an import or a restore has ended. */
+final class ImportSummary {
+    private ImportSummary() {}
+
+    static void print(BatchReport report, Terminal terminal) {
+        List<String> parts = new ArrayList<>();
+        parts.add(Keys.counted(report.written()) + " written");
+        add(parts, report.same(), "unchanged");
+        add(parts, report.kept(), "kept, since the store has newer values (--replace replaces them)");
+        add(parts, report.expired(), "expired");
+        terminal.endProgress();
+        terminal.out().println(String.join(", ", parts));
+    }
+
+    private static void add(List<String> parts, long count, String what) {
+        if (count > 0) {
+            parts.add(String.format(Locale.ROOT, "%,d %s", count, what));
+        }
+    }
+
+    /** Fails unless all keys of an import were written. */
+    static void requireImported(BatchReport report, Terminal terminal, String file) throws Failure {
+        requireNotStopped(report, terminal, "; start the import again to continue");
+        if (report.failed() > 0) {
+            String which = report.failed() == 1 ? ": " + report.mistakes().get(0) : "";
+            throw new Failure(Keys.counted(report.failed()) + " of " + file + " failed" + which);
+        }
+    }
+
+    /** The error names a cause by itself, since the status of a resource shows only that line. */
+    static void requireRestored(BatchReport report, Terminal terminal) throws Failure {
+        requireNotStopped(report, terminal, "");
+        if (report.failed() > 0) {
+            throw new Failure("the store has refused " + Keys.counted(report.failed()) + ", first "
+                    + report.mistakes().get(0));
+        }
+    }
+
+    private static void requireNotStopped(BatchReport report, Terminal terminal, String advice) throws Failure {
+        if (report.failed() > 1 || report.stop().isPresent()) {
+            report.mistakes().forEach(terminal.err()::println);
+        }
+        if (report.stop().isPresent()) {
+            throw new Failure("stopped at " + report.stop().get() + advice);
+        }
+    }
+}

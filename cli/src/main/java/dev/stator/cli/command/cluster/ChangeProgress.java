@@ -1,0 +1,75 @@
+package dev.stator.cli.command.cluster;
+
+import dev.stator.cli.command.Terminal;
+import dev.stator.cli.local.ChangeState;
+import java.util.Locale;
+
+/**
+ * Shows the progress of a change. A terminal gets one line that is rewritten, a file gets a line every ten seconds and
+ * whenever the change becomes blocked.
+ */
+final class ChangeProgress {
+    private static final long LINE_NANOS = 10_000_000_000L;
+    private static final int WIDTH = 110;
+
+    private final Terminal terminal;
+    private long begunNanos = System.nanoTime(); // when most replicas were left
+    private int leftMost;
+    private String shown = "";
+    private String reason = "";
+    private long shownNanos = System.nanoTime() - LINE_NANOS;
+
+    ChangeProgress(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    void show(ChangeState state) {
+        if (state.left() > leftMost) {
+            leftMost = state.left();
+            begunNanos = System.nanoTime();
+        }
+        String waiting = state.phase() == ChangeState.Phase.BLOCKED ? "blocked: " + state.message() : state.message();
+        if (state.phase() != ChangeState.Phase.DONE) {
+            line(state.left() == 0 ? waiting : moved(state) + "; " + waiting, waiting);
+        }
+    }
+
+    /** Shows why the copies are not known to be equal yet. The ring is at rest by then. */
+    void compare(String message) {
+        line("waiting for replicas to converge: " + message, "comparing");
+    }
+
+    private String moved(ChangeState state) {
+        int moved = leftMost - state.left();
+        double seconds = (System.nanoTime() - begunNanos) / 1e9;
+        String estimate = moved == 0 ? "" : ", about " + duration(seconds / moved * state.left()) + " left";
+        return String.format(Locale.ROOT, "%,d of %,d replicas moved%s", moved, leftMost, estimate);
+    }
+
+    static String duration(double seconds) {
+        long whole = Math.max(1, Math.round(seconds));
+        return whole < 90 ? whole + " s" : whole < 5_400 ? (whole + 30) / 60 + " min" : (whole + 1_800) / 3_600 + " h";
+    }
+
+    private void line(String text, String why) {
+        if (terminal.isWatched()) {
+            String cut = text.length() > WIDTH ? text.substring(0, WIDTH - 1) + "…" : text;
+            if (!cut.equals(shown)) {
+                terminal.out().print("\r" + cut + " ".repeat(Math.max(0, shown.length() - cut.length())));
+                terminal.out().flush();
+                shown = cut;
+            }
+        } else if (System.nanoTime() - shownNanos >= LINE_NANOS || (!why.equals(reason) && why.startsWith("blocked"))) {
+            terminal.out().println(text);
+            shownNanos = System.nanoTime();
+        }
+        reason = why;
+    }
+
+    void end(String text) {
+        if (!shown.isEmpty()) {
+            terminal.out().println();
+        }
+        terminal.out().println(text);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.stator.node.http.batch;
+
+import dev.stator.node.http.message.Incoming;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The fields of an operation of a batch (docs/API.md). Most of them stand for a header of the single request. */
+public enum BatchField {
+    OP("op", "", "get", "put", "delete"),
+    KEY("key", "", "get", "put", "delete"),
+    KEY_BASE64("keyBase64", "", "get", "put", "delete"),
+    VALUE("value", "", "put"),
+    CONTENT_TYPE("contentType", "Content-Type", "put"),
+    TTL("ttl", "Stator-Ttl", "put"),
+    EXPIRES("expires", "Stator-Expires", "put"),
+    CONTEXT("context", "Stator-Context", "put", "delete"),
+    WRITE_ID("writeId", "Stator-Write-Id", "put", "delete"),
+    RETRY("retry", "Stator-Retry", "put", "delete"),
+    IF_MATCH("ifMatch", "If-Match", "get", "put", "delete"),
+    IF_NONE_MATCH("ifNoneMatch", "If-None-Match", "get", "put", "delete");
+
+    public static final List<BatchField> ALL = List.of(values());
+
+    private final String label;
+    private final String header;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+    private final Set<String> operations;
+
+    BatchField(String label, String header, String... operations) {
+        this.label = label;
+        this.header = header;
+        this.operations = Set.of(operations);
+    }
+
+    static Optional<BatchField> named(String label) {
+        for (BatchField field : ALL) {
+            if (field.label.equals(label)) {
+                return Optional.of(field);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Rewrites a message about a single request, so that it names fields in place of headers. */
+    public static String translated(String message) {
+        String text = message;
+        for (BatchField field : ALL) {
+            text = field.isHeader() ? text.replace(field.header, field.label) : text;
+        }
+        return text;
+    }
+
+    boolean isHeader() {
+        return !header.isEmpty();
+    }
+
+    String header() {
+        return header;
+    }
+
+    boolean isFor(String operation) {
+        return operations.contains(operation);
+    }
+
+    /** The limit of its text. A value has only that of the batch, and a context that of all headers. */
+    int charactersMax() {
+        return switch (this) {
+            case VALUE -> Incoming.BATCH_MAX_BYTES;
+            case CONTEXT -> Incoming.HEADERS_MAX_BYTES;
+            default -> 2048;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return label;
+    }
+}

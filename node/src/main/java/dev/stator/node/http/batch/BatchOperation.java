@@ -1,0 +1,94 @@
+package dev.stator.node.http.batch;
+
+import dev.stator.node.http.key.KeyResource;
+import dev.stator.node.http.key.Preconditions;
+import dev.stator.node.http.key.RequestOptions;
+import dev.stator.node.http.message.Refused;
+import dev.stator.node.message.ClientWrite;
+import dev.stator.ring.Key;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One operation of a batch, as the single request that it stands for. The code of single requests checks it and answers
+ * it, so that both cannot differ.
+ *
+ * @param index its place in the batch, from 0
+ * @param write empty for a get
+ */
+record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWrite> write, boolean isRetry) {
+
+    /** @throws Refused with a detail that begins with the name of a field */
+    static BatchOperation of(int index, Map<BatchField, String> fields, KeyResource keys) throws Refused {
+        String op = fields.getOrDefault(BatchField.OP, "").toLowerCase(Locale.ROOT);
+        if (!BatchField.OP.isFor(op)) {
+            throw Refused.badRequest("op must be get, put or delete" + (op.isEmpty() ? "" : ", not '" + op + "'"));
+        }
+        Key key = key(fields);
+        HttpHeaders headers = headers(op, fields);
+        Optional<ClientWrite> write = Optional.empty();
+        if (op.equals("get")) {
+            Preconditions.requireReadable(headers);
+        } else {
+            write = Optional.of(
+                    op.equals("put") ? keys.putOf(key, headers, value(fields)) : keys.deleteOf(key, headers));
+        }
+        return new BatchOperation(index, key, headers, write, RequestOptions.isRetry(headers));
+    }
+
+    private static Key key(Map<BatchField, String> fields) throws Refused {
+        String text = fields.get(BatchField.KEY);
+        String encoded = fields.get(BatchField.KEY_BASE64);
+        if (text != null && encoded != null) {
+            throw Refused.badRequest("key and keyBase64 cannot both be given");
+        }
+        try {
+            if (text != null) {
+                return Key.of(text);
+            } else if (encoded != null) {
+                return Key.of(decoded(BatchField.KEY_BASE64, encoded));
+            }
+        } catch (IllegalArgumentException e) {
+            throw Refused.badRequest((text == null ? BatchField.KEY_BASE64 : BatchField.KEY) + ": " + e.getMessage());
+        }
+        throw Refused.badRequest("key is missing");
+    }
+
+    private static HttpHeaders headers(String op, Map<BatchField, String> fields) throws Refused {
+        HttpHeaders headers = // never sent, and checked by the code that reads them
+                DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
+        for (Map.Entry<BatchField, String> entry : fields.entrySet()) {
+            BatchField field = entry.getKey();
+            if (!field.isFor(op)) {
+                throw Refused.badRequest(field + " is not for a " + op);
+            }
+            if (field.isHeader()) {
+                headers.set(field.header(), entry.getValue());
+            }
+        }
+        return headers;
+    }
+
+    private static byte[] value(Map<BatchField, String> fields) throws Refused {
+        String value = fields.get(BatchField.VALUE);
+        if (value == null) {
+            throw Refused.badRequest("value is missing");
+        }
+        return decoded(BatchField.VALUE, value);
+    }
+
+    /** Also reads the alphabet for URLs, and the lines that base64(1) prints. */
+    private static byte[] decoded(BatchField field, String text) throws Refused {
+        String plain =
+                text.replace("\r\n", "").replace("\n", "").replace('-', '+').replace('_', '/');
+        try {
+            return Base64.getDecoder().decode(plain);
+        } catch (IllegalArgumentException e) {
+            throw Refused.badRequest(field + " is not base64: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code /v1/batch}: runs each operation of a batch through the code for a single request. */
+@NullMarked
+package dev.stator.node.http.batch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,8 @@
+/**
+ * Reads requests from HTTP/1.1 and HTTP/2 connections, writes the answers, and notices clients that are slow or gone.
+ * Knows nothing about what a request means.
+ */
+@NullMarked
+package dev.stator.node.http.connection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,386 @@
+package dev.stator.node.http.key;
+
+import dev.stator.node.http.message.Answer;
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.http.message.Refused;
+import dev.stator.node.http.message.Target;
+import dev.stator.node.kernel.Gateway;
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Condition;
+import dev.stator.node.message.ReadOutcome;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Requester;
+import dev.stator.node.port.Telemetry;
+import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.ContextToken;
+import dev.stator.node.version.TtlParameter;
+import dev.stator.ring.Key;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code /v1/keys/{key}} (docs/API.md): translates requests for the gateway, and outcomes to answers. Any thread. */
+public final class KeyResource {
+    private static final Logger log = LoggerFactory.getLogger(KeyResource.class);
+    private static final int CONTENT_TYPE_MAX = 1024;
+
+    private final Gateway gateway;
+    private final ContextToken tokens;
+    private final Telemetry telemetry;
+
+    public KeyResource(Gateway gateway, ContextToken tokens, Telemetry telemetry) {
+        this.gateway = gateway;
+        this.tokens = tokens;
+        this.telemetry = telemetry;
+    }
+
+    public void get(Target.OfKey target, HttpHeaders headers, int timeout, Consumer<Answer> then) throws Refused {
+        RequestOptions.requireReadable(headers, tokens, target.key());
+        read(target, headers, timeout, (outcome, answer) -> then.accept(answer));
+    }
+
+    /** Runs a get whose headers are checked. */
+    public void read(Target.OfKey target, HttpHeaders headers, int timeout, BiConsumer<ReadOutcome, Answer> then) {
+        long started = System.nanoTime();
+        gateway.get(target.key(), timeout, outcome -> {
+            Answer answer = guarded(false, () -> answer(target, headers, outcome));
+            observe(Telemetry.Operation.GET, endingOf(outcome), started);
+            then.accept(outcome, answer);
+        });
+    }
+
+    /**
+     * Creates an answer and turns an exception into a 500. The caller is the kernel, where an exception ends the node;
+     * one from here does not concern the data.
+     */
+    Answer guarded(boolean isWrite, Supplier<Answer> answer) {
+        try {
+            return answer.get();
+        } catch (RuntimeException bug) {
+            return failed(isWrite, bug);
+        }
+    }
+
+    public Answer failed(boolean isWrite, RuntimeException bug) {
+        log.error("a response cannot be created", bug);
+        telemetry.count(Telemetry.Counter.ANSWER_FAILED);
+        return Problem.ofBug(isWrite).answer();
+    }
+
+    private Answer answer(Target.OfKey target, HttpHeaders headers, ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Answer found) {
+            try {
+                telemetry.siblings(found.state().values().size());
+                return Representation.of(target, found.state(), tokens, headers);
+            } catch (Refused e) {
+                return e.problem().answer();
+            }
+        } else if (outcome instanceof ReadOutcome.QuorumNotMet notMet) {
+            return quorumNotMet(notMet).answer();
+        } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {
+            return unavailable(unavailable.why(), 0, 0).answer();
+        }
+        throw new IllegalStateException("no such outcome: " + outcome);
+    }
+
+    static Problem quorumNotMet(ReadOutcome.QuorumNotMet notMet) {
+        return Problem.of(
+                        504,
+                        "quorum-not-met",
+                        notMet.answers() + " of " + notMet.required() + " required replicas answered the read in time")
+                .with("acks", notMet.answers())
+                .with("required", notMet.required());
+    }
+
+    public void put(
+            Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
+        requireNoVersion(target);
+        ClientWrite write = putOf(target.key(), headers, body);
+        if (!RequestOptions.prefersRepresentation(headers)) {
+            write(write, headers, false, timeout, client, then);
+            return;
+        }
+        RequestOptions.requireAccept(headers); // refuses a bad header before the write
+        long started = System.nanoTime();
+        gateway.write(write, timeout, client, outcome -> {
+            observe(Telemetry.Operation.PUT, endingOf(outcome), started);
+            if (outcome instanceof WriteOutcome.Written written) {
+                represent(target, write, headers, remaining(timeout, started), written, then);
+            } else {
+                then.accept(guarded(true, () -> answer(write, headers, outcome)));
+            }
+        });
+    }
+
+    /** Checks the headers of a put, and returns the write that they ask for. */
+    public ClientWrite putOf(Key key, HttpHeaders headers, byte[] body) throws Refused {
+        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
+        Condition condition = Preconditions.ofWrite(headers);
+        requireNoEncoding(
+                headers,
+                "the store keeps no Content-Encoding with a value: send the value without one, or name the format in "
+                        + "Content-Type");
+        Checksums.verify(headers, body);
+        long now = System.currentTimeMillis();
+        OptionalLong expires = RequestOptions.expires(headers, now);
+        String storedType = storedType(headers, expires.isPresent());
+        ClientWrite put = ClientWrite.put(key, storedType, body, writeId(headers), context, condition);
+        return expires.isPresent() ? put.expiringAt(expires.getAsLong(), now) : put;
+    }
+
+    /**
+     * Answers a put with {@code Prefer: return=representation}: reads the key after the write. If the read returns no
+     * value, the answer is that of a plain put, since the write has succeeded.
+     */
+    private void represent(
+            Target.OfKey target,
+            ClientWrite write,
+            HttpHeaders request,
+            int timeout,
+            WriteOutcome.Written written,
+            Consumer<Answer> then) {
+        HttpHeaders asked = new DefaultHttpHeaders(); // without the conditions, which are for the put
+        asked.set(HttpHeaderNames.ACCEPT, request.getAll(HttpHeaderNames.ACCEPT));
+        gateway.get(
+                target.key(),
+                timeout,
+                outcome -> then.accept(guarded(true, () -> {
+                    Answer shown = answer(target, asked, outcome);
+                    boolean isShown = shown.status() == 200 || shown.status() == 300;
+                    return isShown
+                            ? shown.header(Headers.WRITE, writeHeader(written))
+                                    .header(Headers.PREFERENCE_APPLIED, "return=representation")
+                            : answer(write, request, written);
+                })));
+    }
+
+    public void delete(Target.OfKey target, HttpHeaders headers, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
+        requireNoVersion(target);
+        write(deleteOf(target.key(), headers), headers, RequestOptions.isRetry(headers), timeout, client, then);
+    }
+
+    /** Checks the headers of a delete, and returns the write that they ask for. */
+    public ClientWrite deleteOf(Key key, HttpHeaders headers) throws Refused {
+        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
+        Condition condition = Preconditions.ofWrite(headers);
+        return ClientWrite.delete(key, writeId(headers), context, condition);
+    }
+
+    /** Runs a write whose headers are checked. */
+    public void write(
+            ClientWrite write,
+            HttpHeaders headers,
+            boolean isRetry,
+            int timeout,
+            Requester client,
+            Consumer<Answer> then) {
+        long started = System.nanoTime();
+        Consumer<WriteOutcome> ended = outcome -> {
+            observe(
+                    write.isDelete() ? Telemetry.Operation.DELETE : Telemetry.Operation.PUT,
+                    endingOf(outcome),
+                    started);
+            then.accept(guarded(true, () -> answer(write, headers, outcome)));
+        };
+        gateway.write(write, timeout, client, outcome -> {
+            if (isRetry && outcome instanceof WriteOutcome.NothingToDelete) { // PROTOCOL rule 19
+                gateway.write(write.leavingTombstone(), remaining(timeout, started), client, ended);
+            } else {
+                ended.accept(outcome);
+            }
+        });
+    }
+
+    private static int remaining(int timeoutMillis, long startedNanos) {
+        return (int) Math.max(1, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
+    }
+
+    private static void requireNoVersion(Target.OfKey target) throws Refused {
+        if (target.version().isPresent()) {
+            throw Refused.badRequest(
+                    "the parameter version is only for reads; a write names the versions that it replaces in "
+                            + "Stator-Context");
+        }
+    }
+
+    public static void requireNoEncoding(HttpHeaders headers, String refusal) throws Refused {
+        String coding = RequestOptions.only(headers, HttpHeaderNames.CONTENT_ENCODING);
+        if (coding != null && !HttpHeaderValues.IDENTITY.contentEqualsIgnoreCase(coding.strip())) {
+            throw new Refused(Problem.of(415, "content-encoding", refusal));
+        }
+    }
+
+    /** The content type, with the lifetime of a version that is to expire. */
+    private static String storedType(HttpHeaders headers, boolean hasEnd) throws Refused {
+        long ttl = RequestOptions.ttlMillis(headers);
+        String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
+        String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
+        boolean staysForEver = ttl == 0 && !hasEnd;
+        int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : TtlParameter.LENGTH_MAX);
+        if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
+            throw Refused.badRequest("Content-Type must have at most " + lengthMax + " printable ASCII characters"
+                    + (staysForEver ? "" : " with Stator-Ttl or Stator-Expires"));
+        }
+        if (type.toLowerCase(Locale.ROOT).contains(TtlParameter.NAME)) {
+            throw Refused.badRequest("Content-Type must not contain '" + TtlParameter.NAME
+                    + "': a value expires by the header Stator-Ttl");
+        }
+        return ttl == 0 ? type : TtlParameter.added(type, ttl);
+    }
+
+    private static String writeId(HttpHeaders headers) throws Refused {
+        Optional<String> given = RequestOptions.writeId(headers);
+        if (given.isPresent()) {
+            return given.get();
+        }
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        HexFormat hex = HexFormat.of();
+        return "~" + hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
+    }
+
+    private Answer answer(ClientWrite write, HttpHeaders request, WriteOutcome outcome) {
+        Key key = write.key();
+        if (outcome instanceof WriteOutcome.Written written) {
+            Answer answer = new Answer(204)
+                    .header(Headers.CONTEXT, tokens.encode(key, written.context()))
+                    .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
+                    .header(Headers.WRITE, writeHeader(written));
+            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, moment));
+            return write.isDelete()
+                    ? answer
+                    : answer.header(
+                            HttpHeaderNames.ETAG, '"' + written.identity().toString() + '"');
+        } else if (outcome instanceof WriteOutcome.NothingToDelete) {
+            return new Answer(204)
+                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
+                    .header(Headers.SIBLINGS, "0");
+        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
+            return Preconditions.failed(request).ofWrite().answer();
+        } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
+            return notApplied(
+                            428,
+                            "too-many-siblings",
+                            "the key has " + tooMany.siblings() + " versions of " + tooMany.bytes()
+                                    + " bytes together, and this put replaces none of them: get the key, merge, and "
+                                    + "put with"
+                                    + " the Stator-Context of the get")
+                    .with("siblings", tooMany.siblings())
+                    .answer();
+        } else if (outcome instanceof WriteOutcome.Rejected rejected) {
+            return unavailable(rejected.why(), rejected.available(), rejected.required())
+                    .with("outcome", Problem.NOT_APPLIED)
+                    .answer();
+        } else if (outcome instanceof WriteOutcome.Indeterminate unknown) {
+            return Problem.of(
+                            504,
+                            "write-unknown",
+                            unknown.acks() + " of " + unknown.required()
+                                    + " required replicas acknowledged the write in time; it may or may not be applied:"
+                                    + " retry with the same Stator-Write-Id")
+                    .with("outcome", Problem.UNKNOWN)
+                    .with("acks", unknown.acks())
+                    .with("required", unknown.required())
+                    .answer();
+        }
+        throw new IllegalStateException("no such outcome: " + outcome);
+    }
+
+    /** When the written version expires. The version of a write that is sent again is that of its first attempt. */
+    private static Optional<String> expiry(ClientWrite write, WriteOutcome.Written written) {
+        long ttl = TtlParameter.in(write.contentType());
+        return written.context().writes().stream()
+                .filter(known -> ttl != 0 && known.identity().equals(written.identity()))
+                .findFirst()
+                .map(known -> Representation.expires(write.timeOr(known.time()) + ttl));
+    }
+
+    private static String writeHeader(WriteOutcome.Written written) {
+        return "owners=" + written.owners() + "; hinted=" + written.hinted() + "; required=" + written.required();
+    }
+
+    private static Problem notApplied(int status, String type, String detail) {
+        return Problem.of(status, type, detail).with("outcome", Problem.NOT_APPLIED);
+    }
+
+    static Problem unavailable(WriteOutcome.Why why, int available, int required) {
+        String counts = available + " of " + required;
+        return switch (why) {
+            case TOO_FEW_STORES ->
+                Problem.of(503, "too-few-stores", counts + " required replicas are reachable")
+                        .with("acks", 0)
+                        .with("required", required)
+                        .retryAfterSeconds(1);
+            case CONDITION_UNCHECKED ->
+                Problem.of(
+                                503,
+                                "condition-unchecked",
+                                counts + " required replicas answered in time to check the condition")
+                        .retryAfterSeconds(1);
+            case OVERLOADED -> Problem.overloaded("the node is shedding load: too many requests are in flight");
+            case LATE -> late();
+            case DISK_FULL -> Problem.of(507, "disk-full", counts + " required replicas have enough free disk space");
+            case NO_COORDINATOR ->
+                Problem.of(503, "no-coordinator", "no owner of the key could coordinate the write")
+                        .retryAfterSeconds(1);
+            case NOT_READY ->
+                Problem.of(503, "not-ready", "the node is starting, stopping or quarantined: try another node")
+                        .retryAfterSeconds(1);
+            case OLDER_RELEASE ->
+                Problem.of(
+                                503,
+                                "older-release",
+                                "some owners run an older release, which does not support this request: retry when all"
+                                        + " nodes are upgraded")
+                        .retryAfterSeconds(10);
+        };
+    }
+
+    public static Problem late() {
+        return late("the timeout or the deadline expired before the node could start the request");
+    }
+
+    static Problem late(String detail) {
+        return Problem.of(503, "late", detail).retryAfterSeconds(1);
+    }
+
+    private void observe(Telemetry.Operation operation, Telemetry.Ending ending, long started) {
+        telemetry.request(operation, ending, System.nanoTime() - started);
+    }
+
+    private static Telemetry.Ending endingOf(ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Answer answer) {
+            return answer.state().values().isEmpty() ? Telemetry.Ending.NOT_FOUND : Telemetry.Ending.OK;
+        }
+        return outcome instanceof ReadOutcome.QuorumNotMet ? Telemetry.Ending.QUORUM_NOT_MET : Telemetry.Ending.SHED;
+    }
+
+    private static Telemetry.Ending endingOf(WriteOutcome outcome) {
+        if (outcome instanceof WriteOutcome.Written || outcome instanceof WriteOutcome.NothingToDelete) {
+            return Telemetry.Ending.OK;
+        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
+            return Telemetry.Ending.CONDITION_FAILED;
+        } else if (outcome instanceof WriteOutcome.TooManySiblings) {
+            return Telemetry.Ending.TOO_MANY_SIBLINGS;
+        } else if (outcome instanceof WriteOutcome.Indeterminate) {
+            return Telemetry.Ending.INDETERMINATE;
+        }
+        return outcome instanceof WriteOutcome.Rejected rejected && rejected.why() == WriteOutcome.Why.OVERLOADED
+                ? Telemetry.Ending.SHED
+                : Telemetry.Ending.REJECTED;
+    }
+}

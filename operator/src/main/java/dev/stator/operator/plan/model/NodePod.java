@@ -1,0 +1,25 @@
+package dev.stator.operator.plan.model;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A pod of the store.
+ *
+ * @param templateHash the hash of the template that the pod was made from
+ * @param endsBy when the pod has to have ended, if it was told to
+ * @param trouble the reason why the pod does not run, in Kubernetes' words, if known
+ */
+public record NodePod(
+        String name,
+        String pool,
+        String uid,
+        String templateHash,
+        boolean isReady,
+        Optional<Instant> endsBy,
+        Optional<String> host,
+        Optional<String> trouble) {
+    public boolean isLeaving() {
+        return endsBy.isPresent();
+    }
+}

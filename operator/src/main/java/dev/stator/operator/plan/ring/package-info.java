@@ -1,0 +1,5 @@
+/** Decides which ring comes next, whether a person has to approve it, and how many nodes it needs. */
+@NullMarked
+package dev.stator.operator.plan.ring;
+
+import org.jspecify.annotations.NullMarked;

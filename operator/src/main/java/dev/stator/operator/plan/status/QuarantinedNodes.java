@@ -1,0 +1,80 @@
+package dev.stator.operator.plan.status;
+
+import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Members;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.NodeReport;
+import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Volume;
+import dev.stator.operator.plan.ring.RollbackDecision;
+import dev.stator.ring.Member;
+import dev.stator.ring.Placement;
+import dev.stator.ring.RingState;
+import dev.stator.ring.change.Obstacles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says which nodes serve nothing because their disks went back in time (PROTOCOL rule 20), and what to do. An
+ * acknowledged write is on W disks. So while fewer than W nodes are quarantined or missing, the others have every
+ * write, and a quarantined node may start with an empty disk.
+ */
+final class QuarantinedNodes {
+    /** Why a store is degraded whose disks went back in time. */
+    static final String REASON = "StoreInDoubt";
+
+    private QuarantinedNodes() {}
+
+    static Optional<Hold> hold(KeyValueStore store, Observed seen) {
+        List<String> nodes = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        seen.reports().forEach((name, report) -> report.quarantine().ifPresent(why -> {
+            nodes.add(name);
+            reasons.add(name + " is quarantined after a disk rollback and serves no requests: " + why);
+        }));
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        int missing = seen.ring().map(ring -> missing(ring, seen)).orElse(Integer.MAX_VALUE);
+        String what = missing < store.getSpec().replication().writeQuorum()
+                ? "The other nodes have every acknowledged write. Let " + nodes.get(0)
+                        + " start with an empty disk: kubectl delete pvc " + volume(seen, nodes.get(0))
+                        + " --wait=false; kubectl delete pod " + nodes.get(0)
+                : "The other nodes may lack acknowledged writes. Bring the newer disks or the missing nodes back. If "
+                        + "they are lost, let "
+                        + nodes.get(0) + " continue with the data on its disk: kubectl annotate kvs "
+                        + store.getMetadata().getName() + " " + RollbackDecision.ANNOTATION + "=" + nodes.get(0);
+        return Optional.of(Hold.stuck(
+                REASON,
+                Obstacles.listed(reasons) + ". " + what
+                        + ". See \"A node quarantined after a disk rollback\" in docs/OPERATIONS.md"));
+    }
+
+    /** Returns how many nodes are not known to have all that they should have; all of them while replicas move. */
+    private static int missing(RingState ring, Observed seen) {
+        boolean isMoving = !Members.beingReplaced(ring).isEmpty()
+                || ring.placements().stream().anyMatch(placement -> placement.phase() != Placement.Phase.STABLE);
+        int missing = 0;
+        for (Member member : Members.present(ring)) {
+            NodeReport report = seen.reports().get(member.name());
+            NodePod pod = seen.pods().get(member.name());
+            boolean isWhole = report != null
+                    && report.diskId().equals(member.id())
+                    && report.quarantine().isEmpty()
+                    && pod != null
+                    && pod.isReady();
+            missing += isWhole && !isMoving ? 0 : 1;
+        }
+        return missing;
+    }
+
+    private static String volume(Observed seen, String node) {
+        return seen.volumes().stream()
+                .filter(volume -> volume.node().equals(node))
+                .map(Volume::name)
+                .findFirst()
+                .orElse("data-" + node);
+    }
+}

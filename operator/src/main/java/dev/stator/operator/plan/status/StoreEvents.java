@@ -1,0 +1,240 @@
+package dev.stator.operator.plan.status;
+
+import dev.stator.operator.plan.LeavingVolumes;
+import dev.stator.operator.plan.RolloutDecision;
+import dev.stator.operator.plan.StoppedStore;
+import dev.stator.operator.plan.VolumeGrowth;
+import dev.stator.operator.plan.backup.RestoreReport;
+import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.StoreEvent;
+import dev.stator.operator.plan.ring.ForcedRemoval;
+import dev.stator.operator.plan.ring.PlanApproval;
+import dev.stator.operator.plan.ring.RingDecision;
+import dev.stator.operator.plan.ring.RollbackDecision;
+import dev.stator.ring.DiskId;
+import dev.stator.ring.RingState;
+import dev.stator.ring.change.Obstacles;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Composes the events of a store: what the operator did, and which conditions changed. */
+public final class StoreEvents {
+    /** Conditions whose changes are events, with the status that is a warning. */
+    private static final Map<String, String> BAD = Map.of(
+            "QuorumAvailable", "False",
+            "CapacityWeightsEffective", "False",
+            "QuorumOverlap", "False",
+            "PartitionsSufficient", "False",
+            "Degraded", "True");
+
+    /** Reasons that make an event whenever the message changes: it names other nodes, or another day. */
+    private static final Set<String> GRAVE = Set.of(
+            QuarantinedNodes.REASON,
+            LeavingVolumes.REASON,
+            VolumeGrowth.CANNOT,
+            CertificateCheck.EXPIRES_SOON,
+            CertificateCheck.EXPIRED,
+            CertificateCheck.OPEN,
+            StatusReport.UPGRADE_HELD,
+            RestoreReport.FAILED,
+            PlanApproval.NEEDED);
+
+    private StoreEvents() {}
+
+    /** Describes a published ring. For a step of a change these are only the events of nodes. */
+    public static List<StoreEvent> published(Optional<RingState> before, RingDecision.Publish publish) {
+        if (before.isPresent() && publish.progress().isPresent()) {
+            return RingEvents.of(before.get(), publish.ring());
+        }
+        return List.of(StoreEvent.normal(
+                "RingPublished",
+                "epoch " + publish.ring().epoch() + ": " + publish.ring().partitions() + " partitions, "
+                        + publish.ring().factor() + " replicas each, on "
+                        + publish.ring().members().size() + " nodes; " + publish.story()));
+    }
+
+    public static StoreEvent replaced(RolloutDecision.Replace replace) {
+        List<String> pods = replace.pods().stream().map(NodePod::name).toList();
+        return StoreEvent.normal(
+                "ReplacingPod",
+                (pods.size() == 1
+                                ? "pod " + pods.get(0) + " is replaced by one"
+                                : "pods " + Obstacles.listed(pods) + " are replaced by ones")
+                        + " with the newest template, " + (replace.left() - pods.size()) + " to follow");
+    }
+
+    /** Describes a quarantined node that serves again at a person's request. */
+    public static StoreEvent rollbackAccepted(String node, DiskId diskId) {
+        return StoreEvent.normal(
+                "RollbackAccepted",
+                "node " + node + " (disk ID " + diskId
+                        + ") leaves quarantine with the data on its disk, as the annotation "
+                        + RollbackDecision.ANNOTATION
+                        + " requests. Writes may be lost, and deleted keys may return");
+    }
+
+    public static StoreEvent removalNotDone(ForcedRemoval removal) {
+        return StoreEvent.warning(
+                "StoreNotRemoved",
+                "no member has the disk ID " + String.join(", ", removal.unknown())
+                        + ": status.members lists all disk IDs; the annotation " + ForcedRemoval.ANNOTATION
+                        + " is removed");
+    }
+
+    public static StoreEvent planNotApproved(PlanApproval approval) {
+        return StoreEvent.warning(
+                "PlanNotApproved",
+                "the annotation " + PlanApproval.ANNOTATION + " names plan "
+                        + approval.given().orElse("") + ", but plan " + approval.plan()
+                        + " is waiting for approval; the annotation is removed");
+    }
+
+    public static StoreEvent poolLeft(String pool) {
+        return StoreEvent.normal("PoolLeft", "all nodes of pool " + pool + " have left; their volumes are kept");
+    }
+
+    public static StoreEvent rollbackNotTold(String complaint) {
+        return StoreEvent.warning("RollbackNotTold", complaint + "; the operator tries again");
+    }
+
+    /** @param why the nodes that do not accept, each with the reason */
+    public static StoreEvent rollbackNotAccepted(String why) {
+        return StoreEvent.warning(
+                "RollbackNotAccepted", why + "; the annotation " + RollbackDecision.ANNOTATION + " is removed");
+    }
+
+    public static StoreEvent grown(VolumeGrowth.Growth growth) {
+        return StoreEvent.normal(
+                "GrowingVolume",
+                "requested expansion of PersistentVolumeClaim " + growth.volume() + " to " + growth.size());
+    }
+
+    public static StoreEvent created(String kind, String name) {
+        return StoreEvent.normal("Created", "created " + kind + " " + name);
+    }
+
+    /** @param installation the namespace of the other operator */
+    public static StoreEvent managedByOther(String installation) {
+        return StoreEvent.warning(
+                "OtherOperator",
+                "the operator in namespace " + installation
+                        + " manages the stores of this namespace, so another one that watches it does nothing: "
+                        + "uninstall one of them, or give them different watchNamespaces");
+    }
+
+    /** Describes a StatefulSet that gets its number of pods back, since the ring does not know the others. */
+    public static StoreEvent scaledByOthers(StatefulSet set, int replicas) {
+        return StoreEvent.warning(
+                "ScalingUndone",
+                "StatefulSet " + set.getMetadata().getName() + " was scaled to "
+                        + set.getSpec().getReplicas() + " and is set back to " + replicas
+                        + " pods: change replicas in spec.nodePools instead. New volumes are kept");
+    }
+
+    /** @param objects kind and name of each */
+    public static StoreEvent tookOver(Collection<String> objects) {
+        return StoreEvent.normal(
+                "ObjectsAdopted",
+                "the operator takes over objects of this store that had no controller: " + String.join(", ", objects));
+    }
+
+    public static StoreEvent adopted(String clusterId) {
+        return StoreEvent.normal("VolumesAdopted", "the store adopts the volumes retained from store " + clusterId);
+    }
+
+    /** Describes the changes between two lists of conditions. */
+    public static List<StoreEvent> turned(List<Condition> before, List<Condition> after) {
+        List<StoreEvent> events = new ArrayList<>();
+        for (Condition condition : after) {
+            Optional<Condition> old = ConditionValue.find(before, condition.getType());
+            String type = condition.getType();
+            boolean hasTurned = old.map(was -> !was.getStatus().equals(condition.getStatus()))
+                    .orElse(true);
+            boolean isOtherReason = old.map(was -> !was.getReason().equals(condition.getReason()))
+                    .orElse(true);
+            if (GRAVE.contains(condition.getReason()) || isWithoutItsCertificate(condition)) {
+                boolean isSaid = old.filter(was -> was.getMessage().equals(condition.getMessage()))
+                        .isPresent();
+                StoreEvent event = condition.getReason().equals(PlanApproval.NEEDED)
+                        ? StoreEvent.normal(condition.getReason(), condition.getMessage())
+                        : StoreEvent.warning(condition.getReason(), condition.getMessage());
+                if (!isSaid && !events.contains(event)) { // two conditions may say the same
+                    events.add(event);
+                }
+            } else if (type.equals("Ready")) {
+                ready(condition, old, hasTurned, isOtherReason).ifPresent(events::add);
+            } else if (type.equals("Paused") && hasTurned && (old.isPresent() || isTrue(condition))) {
+                events.add(StoreEvent.normal(isTrue(condition) ? "Paused" : "Resumed", condition.getMessage()));
+            } else if (BAD.containsKey(type) && hasTurned) {
+                boolean isBad = condition.getStatus().equals(BAD.get(type));
+                boolean wasBad =
+                        old.map(was -> was.getStatus().equals(BAD.get(type))).orElse(false);
+                boolean isExpected = type.equals("QuorumAvailable")
+                                && condition.getReason().equals("RingNotPublished")
+                        || StoppedStore.REASONS.contains(condition.getReason())
+                        || condition
+                                .getReason()
+                                .equals(Conditions.REPLACING_DISK); // an event was sent when the disk was removed
+                if (isBad && !isExpected) {
+                    events.add(StoreEvent.warning(condition.getReason(), condition.getMessage()));
+                } else if (wasBad && !condition.getStatus().equals("Unknown")) {
+                    events.add(StoreEvent.normal(condition.getReason(), condition.getMessage()));
+                }
+            }
+        }
+        return events;
+    }
+
+    private static boolean isWithoutItsCertificate(Condition condition) {
+        return condition.getType().equals("TLSServing")
+                && condition.getStatus().equals("False")
+                && !condition.getReason().equals(CertificateCheck.NONE);
+    }
+
+    private static Optional<StoreEvent> ready(
+            Condition condition, Optional<Condition> old, boolean hasTurned, boolean isOtherReason) {
+        if (isTrue(condition)) {
+            return hasTurned ? Optional.of(StoreEvent.normal("Ready", condition.getMessage())) : Optional.empty();
+        }
+        if (StoppedStore.REASONS.contains(condition.getReason())) {
+            return isOtherReason
+                    ? Optional.of(StoreEvent.normal(condition.getReason(), condition.getMessage()))
+                    : Optional.empty();
+        }
+        if (RingOperation.isReason(condition.getReason())) {
+            return Optional.empty(); // RingEvents describes it, node by node
+        }
+        boolean wasTrue = old.map(StoreEvents::isTrue).orElse(false);
+        if (wasTrue && !condition.getReason().equals(Conditions.ROLLOUT)) {
+            return Optional.of(StoreEvent.warning(condition.getReason(), condition.getMessage()));
+        }
+        return isOtherReason
+                ? Optional.of(
+                        STARTING.contains(condition.getReason())
+                                ? StoreEvent.normal(condition.getReason(), condition.getMessage())
+                                : StoreEvent.warning(condition.getReason(), condition.getMessage()))
+                : Optional.empty();
+    }
+
+    /** Reasons that are normal for a new store, and for one whose pods are replaced. */
+    private static final List<String> STARTING = List.of(
+            "StoresNotReported",
+            "RingNotPublished",
+            "NodesNotReady",
+            Conditions.ROLLOUT,
+            "RingNotHeard",
+            "RingNotRead",
+            RestoreReport.RESTORING,
+            "PredecessorLeaving");
+
+    private static boolean isTrue(Condition condition) {
+        return condition.getStatus().equals("True");
+    }
+}
