@@ -210,6 +210,7 @@ public final class TlsContexts {
     private SslContext contextOf(PemFiles files, SslContextBuilder builder, List<String> protocols) {
         try {
             return builder.sslProvider(provider)
+                    .keyStoreType("JKS") // in memory only; the default would encrypt the key in 10,000 rounds
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                     .applicationProtocolConfig(new ApplicationProtocolConfig(
