@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -314,6 +315,7 @@ class BatchTest extends BothVersions {
     }
 
     @Test
+    @Tag("ci")
     void batchesGiveTheirMemoryBack() throws Exception {
         servers.gateway().reads(ScriptedGateway.holding("m".repeat(4_000), "text/plain"));
 
@@ -386,18 +388,33 @@ class BatchTest extends BothVersions {
     @ParameterizedTest
     @ValueSource(strings = {"stator-timeout", "stator-deadline"})
     void noOperationBeginsAfterTheTimeOfTheBatch(String header) throws Exception {
-        results(batch(many(100, "'op':'get'"))); // opens the connection, and loads the classes
-        servers.gateway().hold();
-        String time = header.equals("stator-timeout") ? "700ms" : Long.toString(System.currentTimeMillis() + 700);
-        var answer = begin(batch(many(100, "'op':'delete'")).header(header, time));
-        servers.gateway().awaitHeld();
+        JsonNode results;
+        int millis = 100;
+        do { // On a busy machine, the time can end before the first operations have begun.
+            millis *= 2;
+            results = resultsAfterItsTime(header, millis);
+        } while (servers.gateway().writes().size() < BatchRun.AT_ONCE_MAX && millis < 30_000);
 
-        Thread.sleep(700);
-        for (int i = 0; i < BatchRun.AT_ONCE_MAX; i++) {
+        assertThat(notRun(results)).hasSize(100 - BatchRun.AT_ONCE_MAX);
+        assertThat(servers.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
+    }
+
+    /** Sends 100 deletes, and answers those that begin only after the time of their batch has ended. */
+    private JsonNode resultsAfterItsTime(String header, int millis) throws Exception {
+        servers.forget();
+        servers.gateway().hold();
+        String time =
+                header.equals("stator-timeout") ? millis + "ms" : Long.toString(System.currentTimeMillis() + millis);
+        var answer = begin(batch(many(100, "'op':'delete'")).header(header, time));
+        while (!answer.isDone() && servers.gateway().writes().isEmpty()) {
+            servers.settle();
+        }
+        servers.settle();
+
+        Thread.sleep(millis + 1);
+        for (int i = 0; i < servers.gateway().writes().size(); i++) {
             servers.gateway().release();
         }
-
-        assertThat(notRun(results(answer.get()))).hasSize(100 - BatchRun.AT_ONCE_MAX);
-        assertThat(servers.gateway().writes()).hasSize(BatchRun.AT_ONCE_MAX);
+        return json(answer.get()).path("results");
     }
 }

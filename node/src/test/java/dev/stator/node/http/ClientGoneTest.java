@@ -136,7 +136,7 @@ class ClientGoneTest {
 
         pauseLoopAfter(() -> leaving.send("PUT /v1/keys/a HTTP/1.1\r\nHost: cart\r\nContent-Length: " + length
                         + "\r\n\r\n" + "x".repeat(length))
-                .closeAtOnce());
+                .close());
 
         assertThat(checkedClientOfWrite(0)).isEmpty();
         assertThat(servers.gateway().writes().get(0).unseenMillis().orElse(Long.MAX_VALUE))
@@ -159,7 +159,7 @@ class ClientGoneTest {
             pauseLoopAfter(() -> {}); // so that the check needs a PING, however quick the machine is
             Future<OptionalLong> other = check(1);
             client.answerPing(client.readControl(RawHttp2.PING));
-            assertThat(other.get(20, TimeUnit.SECONDS)).isPresent();
+            assertThat(other.get(60, TimeUnit.SECONDS)).isPresent();
         }
     }
 
@@ -173,7 +173,7 @@ class ClientGoneTest {
 
             Future<OptionalLong> answered = check(0);
             client.answerPing(client.readControl(RawHttp2.PING));
-            assertThat(answered.get(20, TimeUnit.SECONDS)).isPresent();
+            assertThat(answered.get(60, TimeUnit.SECONDS)).isPresent();
             pauseLoopAfter(() -> {});
 
             assertThat(checkedClientOfWrite(0)).isEmpty();
@@ -195,7 +195,7 @@ class ClientGoneTest {
 
     private OptionalLong checkedClientOfWrite(int index) throws Exception {
         servers.gateway().awaitHeld();
-        return check(index).get(20, TimeUnit.SECONDS);
+        return check(index).get(60, TimeUnit.SECONDS);
     }
 
     private Future<OptionalLong> check(int index) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -283,6 +284,7 @@ class ConnectionTest {
     }
 
     @ParameterizedTest
+    @Tag("ci") // each case waits two seconds for the server to close
     @CsvSource({"/v1/nothing, 404", "/v1/keys/%zz, 400", "/v1/store, 405"})
     void refusedRequestGetsNoContinue(String path, int status) throws Exception {
         connection.send("PUT " + path + " HTTP/1.1\r\n" + HOST + "Expect: 100-continue\r\nContent-Length: 4\r\n\r\n");

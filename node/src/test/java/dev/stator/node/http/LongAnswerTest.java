@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.testkit.TestProfile;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,15 +20,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Answers that are sent in chunks are complete, and arrive in the order of their requests. */
 class LongAnswerTest {
-    private static final int LONG = 3 << 20;
-    private static final long UNREAD_MILLIS = 700;
+    private static final int LONG = TestProfile.size(1 << 19, 3 << 20);
+    private static final long UNREAD_MILLIS = 2_000;
 
     @AutoClose
     private TestServers servers;
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        servers = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
+        servers = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, 600_000));
     }
 
     @ParameterizedTest
@@ -88,14 +90,17 @@ class LongAnswerTest {
     }
 
     @Test
-    void slowReaderKeepsItsConnection() throws Exception {
+    @Tag("ci")
+    void slowReaderKeepsItsConnection(@TempDir Path directory) throws Exception {
+        servers.close();
+        servers = TestServers.open(directory, new HttpServer.Limits(64 << 20, 64 << 20, UNREAD_MILLIS));
         int huge = 32 << 20; // more than the buffers of both machines
         servers.gateway().reads(ScriptedGateway.holding("x".repeat(huge), "text/plain"));
         try (RawConnection connection = servers.connect()) {
             connection.send(get("a"));
             long begin = System.nanoTime();
 
-            assertThat(connection.readSlowly(40)).isEqualTo(huge);
+            assertThat(connection.readSlowly(80)).isEqualTo(huge);
             assertThat(System.nanoTime() - begin).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(UNREAD_MILLIS));
         }
     }

@@ -25,7 +25,7 @@ class OverloadTest {
 
     @BeforeEach
     void open(@TempDir Path directory) throws Exception {
-        servers = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
+        servers = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, 600_000));
     }
 
     @Test
@@ -79,16 +79,28 @@ class OverloadTest {
     }
 
     @Test
-    void clientThatStopsReadingLosesItsConnection() throws Exception {
+    void unreadAnswerLeavesMemoryOnlyForSmallOnes() throws Exception {
         servers.gateway().reads(ScriptedGateway.holding("x".repeat(HUGE), "text/plain"));
         try (RawConnection still = servers.connect();
                 RawConnection other = servers.connect()) {
             still.send(get("a"));
             awaitFirstGet();
-            RawConnection.Response huge = other.send(get("a")).read();
-            assertThat(huge.status()).as("a second large answer").isEqualTo(503);
+
+            assertThat(other.send(get("a")).read().status()).isEqualTo(503);
             servers.gateway().reads(ScriptedGateway.holding("small", "text/plain"));
             assertThat(other.send(get("b")).read().body()).isEqualTo("small");
+        }
+    }
+
+    @Test
+    void clientThatStopsReadingLosesItsConnection(@TempDir Path directory) throws Exception {
+        servers.close();
+        servers = TestServers.open(directory, new HttpServer.Limits(16 << 20, 1 << 20, UNREAD_MILLIS));
+        servers.gateway().reads(ScriptedGateway.holding("x".repeat(HUGE), "text/plain"));
+        try (RawConnection still = servers.connect();
+                RawConnection other = servers.connect()) {
+            still.send(get("a"));
+            awaitFirstGet();
 
             assertThat(isCutOff(still)).isTrue();
             servers.gateway().reads(ScriptedGateway.holding("y".repeat(100_000), "text/plain"));

@@ -94,13 +94,11 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** Does not wait for the server: the JDK's TLS socket reads in {@code close}, until its timeout. */
-    void closeAtOnce() throws IOException {
-        socket.setSoTimeout(1);
-        socket.close();
-    }
-
     @Override
     public void close() throws IOException {
-        socket.close();
+        if (!socket.isClosed()) {
+            socket.setSoTimeout(1);
+            socket.close();
+        }
     }
 }

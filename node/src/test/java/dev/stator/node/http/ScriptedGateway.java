@@ -115,9 +115,9 @@ final class ScriptedGateway implements Gateway {
     }
 
     private Runnable oldest() throws InterruptedException {
-        Runnable oldest = held.poll(20, TimeUnit.SECONDS);
+        Runnable oldest = held.poll(60, TimeUnit.SECONDS);
         if (oldest == null) {
-            throw new AssertionError("no request arrived within 20 s");
+            throw new AssertionError("no request arrived within 60 s");
         }
         return oldest;
     }

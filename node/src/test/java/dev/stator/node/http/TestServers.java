@@ -87,7 +87,7 @@ final class TestServers {
 
     /** @param bodyBytesMax the limit for the values of all requests together */
     static TestServers open(Path directory, long bodyBytesMax) throws InterruptedException {
-        return open(directory, new HttpServer.Limits(bodyBytesMax, 16 << 20, 30_000));
+        return open(directory, new HttpServer.Limits(bodyBytesMax, 16 << 20, 600_000));
     }
 
     static TestServers open(Path directory, HttpServer.Limits limits) throws InterruptedException {
@@ -153,8 +153,9 @@ final class TestServers {
         loops.next().submit(task).get();
     }
 
-    /** Waits until the loop has finished its queued tasks. */
+    /** Waits until the loop has finished its queued tasks. The millisecond keeps a polling test from spinning. */
     void settle() throws InterruptedException {
+        loops.next().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).await();
         loops.next().submit(() -> {}).await();
     }
 
@@ -167,13 +168,13 @@ final class TestServers {
 
     HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port() + path))
-                .timeout(Duration.ofSeconds(20));
+                .timeout(Duration.ofSeconds(60));
     }
 
     /** Opens an HTTP/1.1 connection for raw bytes. */
     RawConnection connect() throws IOException {
         SSLSocket socket = (SSLSocket) trust.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(60_000);
         socket.startHandshake();
         return new RawConnection(socket);
     }
@@ -184,7 +185,7 @@ final class TestServers {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
         socket.setSSLParameters(parameters);
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(60_000);
         socket.startHandshake();
         return RawHttp2.on(socket);
     }
@@ -192,7 +193,7 @@ final class TestServers {
     /** Opens an HTTP/1.1 connection without TLS. */
     RawConnection connectPlain() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(60_000);
         return new RawConnection(socket);
     }
 

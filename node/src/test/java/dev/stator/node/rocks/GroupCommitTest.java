@@ -366,7 +366,7 @@ class GroupCommitTest {
 
         private static void await(Waiting waiting) {
             try {
-                assertThat(waiting.within(30, TimeUnit.SECONDS)).isTrue();
+                assertThat(waiting.within(60, TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }

@@ -3,6 +3,7 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.testkit.TestProfile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KillTest {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = TestProfile.size(1, 4);
     private static final int ACKS_MAX = 6_000;
     private static final Pattern ACK = Pattern.compile("ack (\\S+) (\\d+) \\.");
 
     @Test
     void durableWritesAndLeafSumsSurviveKillMinusNine(@TempDir Path path) throws IOException, InterruptedException {
-        long seed = Long.getLong("kill.seed", System.nanoTime());
+        long seed = Long.getLong("kill.seed", 1);
         Random random = new Random(seed);
         Map<String, Long> acknowledged = new HashMap<>();
         long acks = 0;

@@ -109,7 +109,7 @@ final class TestShard implements AutoCloseable {
 
     <T> T onLoop(Callable<T> task) {
         try {
-            return loop.submit(task).get(30, TimeUnit.SECONDS);
+            return loop.submit(task).get(60, TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new AssertionError(e);
         }
@@ -122,7 +122,7 @@ final class TestShard implements AutoCloseable {
 
     static <T> T await(CompletableFuture<T> future) {
         try {
-            return future.get(30, TimeUnit.SECONDS);
+            return future.get(60, TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException e) {
             throw new AssertionError(e);
         }

@@ -99,7 +99,7 @@ public final class TestAuthority {
     private static SSLContext context(PemFiles files, boolean showsItself) {
         Credentials credentials = Credentials.load(files);
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
             if (showsItself) {
                 store.setKeyEntry(

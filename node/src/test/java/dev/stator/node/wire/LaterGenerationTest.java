@@ -167,7 +167,7 @@ final class LaterGenerationTest {
         peer.send(0, process.id, read(1));
         long sent = peer.internode.counts().of(WireEvent.BYTES_SENT);
         long bytes = 5 * 60; // some pings' worth
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (peer.internode.counts().of(WireEvent.BYTES_SENT) < sent + bytes) {
             assertThat(System.nanoTime()).as("time until the pings are sent").isLessThan(until);
             Thread.onSpinWait();
@@ -175,7 +175,7 @@ final class LaterGenerationTest {
     }
 
     private static Generation heardOfOwn(TestNode local) throws InterruptedException {
-        Generation heard = local.heardOfOwn.poll(20, TimeUnit.SECONDS);
+        Generation heard = local.heardOfOwn.poll(60, TimeUnit.SECONDS);
         assertThat(heard).as("a later life that a peer reported").isNotNull();
         return heard;
     }

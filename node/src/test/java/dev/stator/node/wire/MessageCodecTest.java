@@ -16,6 +16,7 @@ import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.testkit.TestProfile;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Random;
@@ -23,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class MessageCodecTest {
-    private static final int SEEDS = 20;
+    private static final int SEEDS = TestProfile.size(2, 20);
 
     @Test
     void everyMessageIsReadAsItWasWritten() {

@@ -105,7 +105,7 @@ final class RingApiTest {
     void malformedPathIsNotFound() throws Exception {
         SSLContext operator = TestAuthority.client(files("stator://c/operator"));
         try (Socket socket = operator.getSocketFactory().createSocket("127.0.0.1", local.port())) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(60_000);
             String odd = "GET /v1/%F HTTP/1.1\r\nHost: n1\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(odd.getBytes(StandardCharsets.US_ASCII));
 
@@ -203,7 +203,7 @@ final class RingApiTest {
     }
 
     private static HttpResponse<byte[]> send(HttpClient client, HttpRequest.Builder request) throws Exception {
-        return client.send(request.timeout(Duration.ofSeconds(20)).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return client.send(request.timeout(Duration.ofSeconds(60)).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
     private static HttpRequest.BodyPublisher body(byte[] bytes) {

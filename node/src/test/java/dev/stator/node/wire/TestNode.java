@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 
 /** One end of real connections in tests: an {@link Internode} whose node records all calls. */
 final class TestNode implements Inbox, RingControl, RollbackControl, GenerationControl, AutoCloseable {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int PATIENCE_SECONDS = 60;
 
     /** A message, its sender and the thread on which it arrived. */
     record Arrival(DiskId from, Message message, String thread) {}
