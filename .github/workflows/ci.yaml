@@ -4,18 +4,23 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+  - cron: "17 1 * * *" # the long tests
+  workflow_dispatch: # the long tests, on demand
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 60 || 300 }}
+    env:
+      PROFILE: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'faults' || 'long' }}
     steps:
     - uses: actions/checkout@v5
       with:
@@ -31,10 +36,10 @@ jobs:
     - name: Install promtool
       run: sudo apt-get update -qq && sudo apt-get install -qq --no-install-recommends prometheus
     # Root installs programs, and mounts the small disks of the tests.
-    - name: Run all tests
+    - name: Run the tests
       run: |
         git config --global --add safe.directory "$PWD"
-        sudo -E env "PATH=$PATH" "MAVEN_ARGS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+        sudo -E env "PATH=$PATH" "MAVEN_ARGS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run "$PROFILE"
     - uses: actions/upload-artifact@v7
       if: failure()
       with:
