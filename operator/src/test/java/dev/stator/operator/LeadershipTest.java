@@ -21,7 +21,7 @@ class LeadershipTest {
                 "STATOR_NODE_IMAGE", "stator-node:1",
                 "STATOR_OPERATOR_NAMESPACE", NAMESPACE,
                 "STATOR_OPERATOR_NAME", "stator-operator-1"));
-        try (FakeCluster cluster = new FakeCluster();
+        try (FakeCluster cluster = FakeCluster.withWatches();
                 PodNodes nodes = new PodNodes(1, 1)) {
             Leadership leadership = new Leadership(cluster.api(), NAMESPACE, "stator-operator-1");
             Operator operator = OperatorMain.operator(cluster.api(), Duration.ofSeconds(10), Optional.of(leadership));

@@ -13,12 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** An operator that cannot read its stores reports that, and retries. */
+@Timeout(120)
 class OperatorStartTest {
     private static final String STORES = "/apis/stator.dev/v1alpha1/";
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final FakeCluster cluster = FakeCluster.withWatches();
     private final List<Operator> operators = new ArrayList<>();
 
     @AfterEach
@@ -41,7 +43,7 @@ class OperatorStartTest {
         assertThat(health.isHealthy()).as("the operator tries again").isTrue();
         cluster.answer(STORES, 200);
         awaitStatus();
-        assertThat(health.isReady()).isTrue();
+        awaitReady(health);
     }
 
     @Test
@@ -56,7 +58,7 @@ class OperatorStartTest {
         operator.start();
 
         awaitStatus();
-        assertThat(new OperatorHealth(operator).isReady()).isTrue();
+        awaitReady(new OperatorHealth(operator));
         assertThat(new OperatorHealth(operator).isHealthy()).isTrue();
     }
 
@@ -69,6 +71,13 @@ class OperatorStartTest {
         OperatorMain.start(idle, exits::add);
 
         assertThat(exits).containsExactly(1);
+    }
+
+    /** The start does not wait for all informers, so the last ones may follow the first status. */
+    private static void awaitReady(OperatorHealth health) throws InterruptedException {
+        while (!health.isReady()) {
+            Thread.sleep(10);
+        }
     }
 
     private void awaitStatus() {

@@ -30,6 +30,11 @@ public record Credential(X509Certificate certificate, PrivateKey key) {
         return Pem.certificates(pem);
     }
 
+    /** Reads the first of {@link #certificates}. The JDK caches it, with the result of its last signature check. */
+    public static X509Certificate firstCertificate(String pem) {
+        return Pem.certificate(pem);
+    }
+
     public String certificatePem() {
         return Pem.of(certificate);
     }

@@ -114,7 +114,7 @@ public record TlsSecrets(List<Secret> secrets, Credential operator, List<X509Cer
     }
 
     private static Optional<X509Certificate> certificate(Map<String, Secret> existing, String secret, String entry) {
-        return certificates(existing, secret, entry).stream().findFirst();
+        return parse(existing.get(secret), text -> Credential.firstCertificate(text.apply(entry)));
     }
 
     private static List<X509Certificate> certificates(Map<String, Secret> existing, String secret, String entry) {

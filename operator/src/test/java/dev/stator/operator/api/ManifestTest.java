@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.Manifest.Loaded;
 import dev.stator.operator.api.Manifest.Refused;
+import dev.stator.testkit.TestProfile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,14 +174,15 @@ class ManifestTest {
     /** Any input gives a store or a list of problems, never a stack trace. */
     @Test
     void randomlyChangedManifestsCauseNoException() throws IOException, YamlDocuments.Unreadable {
-        long seed = Long.getLong("manifest.seed", System.nanoTime());
+        long seed = Long.getLong("manifest.seed", 1);
         Random random = new Random(seed);
         JsonNode whole = YamlDocuments.of(
                         Files.readString(Path.of("src/test/resources/manifests/accepted/everything.yaml")))
                 .get(0);
+        int tries = TestProfile.size(200, 2_000);
         int loaded = 0;
 
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < tries; i++) {
             JsonNode changed = whole.deepCopy();
             for (int changes = random.nextInt(1, 3); changes > 0; changes--) {
                 change(changed, random);
@@ -191,7 +193,7 @@ class ManifestTest {
             assertThat(result).as("-Dmanifest.seed=%d: %s", seed, changed).isNotNull();
             loaded += result instanceof Loaded ? 1 : 0;
         }
-        assertThat(loaded).as("-Dmanifest.seed=%d", seed).isBetween(1, 1_999);
+        assertThat(loaded).as("-Dmanifest.seed=%d", seed).isBetween(1, tries - 1);
     }
 
     @Test

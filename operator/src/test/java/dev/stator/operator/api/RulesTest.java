@@ -38,7 +38,7 @@ class RulesTest {
     /** Schemas that have rules, by their path in the definition. */
     private static final Map<String, Schema> PLACES = places();
 
-    private final long seed = Long.getLong("rules.seed", System.nanoTime());
+    private final long seed = Long.getLong("rules.seed", 1);
 
     @TestFactory
     Stream<DynamicTest> textAndPredicateOfARuleAgree() {

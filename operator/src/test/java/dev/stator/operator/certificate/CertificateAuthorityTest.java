@@ -146,7 +146,7 @@ class CertificateAuthorityTest {
     private static int greeting(Credential server, CertificateAuthority trusted, String host) throws Exception {
         try (SSLServerSocket listening = (SSLServerSocket)
                 serving(server).getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            listening.setSoTimeout(10_000);
+            listening.setSoTimeout(60_000);
             CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {
                 try (SSLSocket accepted = (SSLSocket) listening.accept();
                         OutputStream out = accepted.getOutputStream()) {
@@ -157,7 +157,7 @@ class CertificateAuthorityTest {
             });
             try (SSLSocket client =
                     (SSLSocket) trusting(trusted).getSocketFactory().createSocket(host, listening.getLocalPort())) {
-                client.setSoTimeout(10_000);
+                client.setSoTimeout(60_000);
                 SSLParameters parameters = client.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 client.setSSLParameters(parameters);

@@ -42,6 +42,8 @@ class GivenCertificateTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
         if (algorithm.equals("EC")) {
             generator.initialize(256);
+        } else if (algorithm.equals("RSA")) {
+            generator.initialize(1024); // the search for larger primes can take seconds
         }
         PrivateKey other = generator.generateKeyPair().getPrivate();
 

@@ -22,9 +22,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each request to the API in the thread that sends it, since sockets would take most of the time of long tests.
@@ -35,8 +37,10 @@ final class DirectHttpClient
 
     static final class Factory implements HttpClient.Factory {
         private final FakeApi api;
+        private final boolean hasWatches;
 
-        Factory(FakeApi api) {
+        Factory(FakeApi api, boolean hasWatches) {
+            this.hasWatches = hasWatches;
             this.api = api;
         }
 
@@ -54,7 +58,8 @@ final class DirectHttpClient
         @Override
         public DirectHttpClient build() {
             return client == null
-                    ? new DirectHttpClient(this, new AtomicBoolean(), clientFactory.api, watches())
+                    ? new DirectHttpClient(
+                            this, new AtomicBoolean(), clientFactory.api, clientFactory.hasWatches ? watches() : null)
                     : new DirectHttpClient(this, client.getClosed(), client.api, client.watches);
         }
 
@@ -71,9 +76,10 @@ final class DirectHttpClient
     }
 
     private final FakeApi api;
-    private final StandardHttpClient<?, ?, ?> watches;
+    private final @Nullable StandardHttpClient<?, ?, ?> watches;
 
-    private DirectHttpClient(Builder builder, AtomicBoolean closed, FakeApi api, StandardHttpClient<?, ?, ?> watches) {
+    private DirectHttpClient(
+            Builder builder, AtomicBoolean closed, FakeApi api, @Nullable StandardHttpClient<?, ?, ?> watches) {
         super(builder, closed);
         this.api = api;
         this.watches = watches;
@@ -82,7 +88,8 @@ final class DirectHttpClient
     @Override
     public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
             StandardWebSocketBuilder socket, WebSocket.Listener listener) {
-        return watches.buildWebSocketDirect(socket, listener);
+        return Objects.requireNonNull(watches, "a watch needs FakeCluster.withWatches")
+                .buildWebSocketDirect(socket, listener);
     }
 
     @Override
@@ -119,7 +126,9 @@ final class DirectHttpClient
 
     @Override
     protected void doClose() {
-        watches.close();
+        if (watches != null) {
+            watches.close();
+        }
     }
 
     private static final class Response extends StandardHttpHeaders implements HttpResponse<AsyncBody> {

@@ -16,8 +16,10 @@ import io.fabric8.mockwebserver.http.RecordedRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +46,7 @@ final class FakeApi extends KubernetesCrudDispatcher {
             """;
 
     private boolean keepsPods;
+    private long version;
     private final Map<String, Integer> made = new HashMap<>();
     private final Map<String, JsonNode> read = new ConcurrentHashMap<>();
     private final Map<String, HasMetadata> typed = new ConcurrentHashMap<>();
@@ -72,10 +75,10 @@ final class FakeApi extends KubernetesCrudDispatcher {
     }
 
     /** All stored objects. */
-    record Snapshot(Map<AttributeSet, String> objects, Map<String, Integer> made) {}
+    record Snapshot(Map<AttributeSet, String> objects, Map<String, Integer> made, long version) {}
 
     Snapshot snapshot() {
-        return new Snapshot(Map.copyOf(map), Map.copyOf(made));
+        return new Snapshot(Collections.unmodifiableMap(new LinkedHashMap<>(map)), Map.copyOf(made), version);
     }
 
     void restore(Snapshot snapshot) {
@@ -83,12 +86,27 @@ final class FakeApi extends KubernetesCrudDispatcher {
         map.putAll(snapshot.objects());
         made.clear();
         made.putAll(snapshot.made());
+        while (version < snapshot.version()) {
+            requestResourceVersion();
+        }
+    }
+
+    @Override
+    public long requestResourceVersion() {
+        version = super.requestResourceVersion();
+        return version;
+    }
+
+    /** Returns whether a test has told the API to refuse requests. */
+    boolean refuses() {
+        return keepsPods || !refused.isEmpty();
     }
 
     /** Returns all objects of a kind, without HTTP. Callers must not change them. */
     <T extends HasMetadata> List<T> all(Class<T> kind) {
+        String name = HasMetadata.getKind(kind);
         return map.values().stream()
-                .filter(text -> read(text).path("kind").asText().equals(HasMetadata.getKind(kind)))
+                .filter(text -> read(text).path("kind").asText().equals(name))
                 .map(text -> kind.cast(typed.computeIfAbsent(text, unread -> Serialization.unmarshal(unread, kind))))
                 .sorted(Comparator.comparing(object -> object.getMetadata().getName()))
                 .toList();

@@ -7,6 +7,7 @@ import dev.stator.operator.api.Manifest;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
 import java.time.Clock;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -53,19 +56,43 @@ public final class FakeCluster implements AutoCloseable {
     private static final Logger SERVER_LOG = Logger.getLogger(MockWebServer.class.getName());
     private static final int HOSTS = 6;
 
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** All clients share it, since Jackson takes long to analyse the classes of Kubernetes. */
+    private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+
+    /** The state that each manifest leads to in a new cluster. Most tests begin with one of a few manifests. */
+    private static final Map<String, Moment> FIRST_STATES = new ConcurrentHashMap<>();
+
     private final FakeApi api = new FakeApi();
     private final FakeNodes nodes = new FakeNodes();
-    private final KubernetesMockServer server;
+    private final @Nullable KubernetesMockServer server;
     private final KubernetesClient client;
     private final KubernetesClient operatorsClient;
     private @Nullable FakeOperator acting;
     private final Controllers controllers;
-    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final FakeApi.Snapshot withoutStores;
+    private boolean areNodesScripted;
+    private Instant now = START;
 
+    /** Creates a cluster whose API supports no watches, and so needs no socket. */
     public FakeCluster() {
-        SERVER_LOG.setLevel(Level.WARNING); // otherwise the server logs every request
-        server = new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(), api, false);
-        server.init();
+        this(false);
+    }
+
+    /** Returns a cluster for tests that run the operator's framework. */
+    public static FakeCluster withWatches() {
+        return new FakeCluster(true);
+    }
+
+    private FakeCluster(boolean hasWatches) {
+        if (hasWatches) {
+            SERVER_LOG.setLevel(Level.WARNING); // otherwise the server logs every request
+            server = new KubernetesMockServer(new Context(), new MockWebServer(), new HashMap<>(), api, false);
+            server.init();
+        } else {
+            server = null;
+        }
         client = client(new Interceptor() {});
         operatorsClient = client(new Interceptor() {
             @Override
@@ -85,6 +112,7 @@ public final class FakeCluster implements AutoCloseable {
         for (int number = 0; number < HOSTS; number++) {
             host(number);
         }
+        withoutStores = api.snapshot();
     }
 
     private void host(int number) {
@@ -115,13 +143,14 @@ public final class FakeCluster implements AutoCloseable {
 
     private KubernetesClient client(Interceptor interceptor) {
         return new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder()
-                        .withMasterUrl(server.url("/"))
+                .withConfig(new ConfigBuilder(Config.empty())
+                        .withMasterUrl(server == null ? "http://127.0.0.1/" : server.url("/"))
                         .withNamespace(NAMESPACE)
                         .withRequestRetryBackoffLimit(0)
                         .withWatchReconnectInterval(50)
                         .build())
-                .withHttpClientFactory(new DirectHttpClient.Factory(api))
+                .withKubernetesSerialization(SERIALIZATION)
+                .withHttpClientFactory(new DirectHttpClient.Factory(api, server != null))
                 .withHttpClientBuilderConsumer(builder -> builder.addOrReplaceInterceptor("test", interceptor))
                 .build();
     }
@@ -137,6 +166,7 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     public FakeNodes nodes() {
+        areNodesScripted = true;
         return nodes;
     }
 
@@ -154,8 +184,20 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Applies a manifest, and lets operator and cluster work until nothing changes. */
     public void applyAndRest(String manifest) {
+        boolean isNew = !areNodesScripted
+                && !api.refuses()
+                && now.equals(START)
+                && api.snapshot().equals(withoutStores);
+        Moment known = isNew ? FIRST_STATES.get(manifest) : null;
+        if (known != null) {
+            backTo(known);
+            return;
+        }
         apply(manifest);
         rest();
+        if (isNew) {
+            FIRST_STATES.put(manifest, moment());
+        }
     }
 
     /** Deletes the store, with its objects, as {@code kubectl delete kvs cart} does. */
@@ -335,6 +377,9 @@ public final class FakeCluster implements AutoCloseable {
     public void close() {
         client.close();
         operatorsClient.close();
+        if (server == null) {
+            return;
+        }
         try {
             server.destroy();
         } catch (RejectedExecutionException e) {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.fake.EndState;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeOperator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,14 +77,25 @@ class InterruptionTest {
         assertSameEndStateAfterEachKill(story);
     }
 
+    /** A killed operator leaves the cluster as it was before its next write, so one run gives all these states. */
     private static void assertSameEndStateAfterEachKill(Story story) {
-        assertSameEndState(
-                story,
-                (cluster, fatal) -> cluster.operator((operator, request, write) -> {
-                    if (write == fatal) {
-                        operator.kill();
-                    }
-                }));
+        try (FakeCluster cluster = new FakeCluster()) {
+            story.before.accept(cluster);
+            story.change.accept(cluster);
+            List<FakeCluster.Moment> kills = new ArrayList<>();
+            Map<String, String> expected =
+                    endState(cluster, cluster.operator((operator, request, write) -> kills.add(cluster.moment())));
+
+            for (int write = 1; write <= kills.size(); write++) {
+                cluster.backTo(kills.get(write - 1));
+
+                cluster.rest();
+
+                assertThat(EndState.of(cluster))
+                        .as("killed before write " + write)
+                        .isEqualTo(expected);
+            }
+        }
     }
 
     @ParameterizedTest
@@ -101,6 +113,7 @@ class InterruptionTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CREATED", "GIVEN_ANOTHER_IMAGE", "RING_LOST", "ROLLED_BACK"})
+    @Tag("ci")
     void operatorThatStallsBetweenAnyTwoWritesDoesNotChangeTheEndState(Story story) {
         assertSameEndState(
                 story,
@@ -109,6 +122,13 @@ class InterruptionTest {
                         cluster.operator().reconcile(cluster.store());
                     }
                 }));
+    }
+
+    private static Map<String, String> endState(FakeCluster cluster, FakeOperator undisturbed) {
+        cluster.rest(undisturbed);
+        assertThat(cluster.condition("Ready")).as("without interruption").isEqualTo("True Serving");
+        assertThat(undisturbed.writes()).isBetween(2, WRITES_MAX);
+        return EndState.of(cluster);
     }
 
     private interface Disturbed {
@@ -121,17 +141,13 @@ class InterruptionTest {
             FakeCluster.Moment start = cluster.moment();
             story.change.accept(cluster);
             FakeOperator undisturbed = cluster.operator();
-            cluster.rest(undisturbed);
-            Map<String, String> expected = EndState.of(cluster);
-            assertThat(cluster.condition("Ready")).as("without interruption").isEqualTo("True Serving");
-            assertThat(undisturbed.writes()).isBetween(2, WRITES_MAX);
+            Map<String, String> expected = endState(cluster, undisturbed);
 
             for (int write = 1; write <= undisturbed.writes(); write++) {
                 cluster.backTo(start);
                 story.change.accept(cluster);
-                UnaryOperator<FakeOperator> next = operator -> operator.isAlive() ? operator : cluster.operator();
 
-                cluster.rest(disturbed.at(cluster, write), next);
+                cluster.rest(disturbed.at(cluster, write));
 
                 assertThat(EndState.of(cluster))
                         .as("interrupted before write " + write)

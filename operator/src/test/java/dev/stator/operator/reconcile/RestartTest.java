@@ -254,11 +254,15 @@ class RestartTest {
     private List<List<String>> work(FakeOperator operator, int turns) {
         List<List<String>> seen = new ArrayList<>();
         for (int turn = 0; turn < turns; turn++) {
+            FakeCluster.Moment before = cluster.moment();
             for (KeyValueStore store : stores()) {
                 operator.reconcile(store);
             }
             seen.add(notReady());
             cluster.settle();
+            if (cluster.moment().equals(before)) {
+                break;
+            }
         }
         return seen;
     }
