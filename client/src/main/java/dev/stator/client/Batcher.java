@@ -111,7 +111,7 @@ final class Batcher {
         private int batches;
         private int singles;
         private int failuresInTurn;
-        private long unbatchedUntil = System.nanoTime();
+        private long unbatchedUntil = calls.now();
 
         NodeQueue(Address node) {
             this.node = node;
@@ -122,7 +122,7 @@ final class Batcher {
         }
 
         private boolean takesBatches() {
-            return System.nanoTime() - unbatchedUntil >= 0;
+            return calls.now() - unbatchedUntil >= 0;
         }
 
         void send() {
@@ -145,10 +145,10 @@ final class Batcher {
 
         /** Returns a call that counts in the window until it ends. */
         private Call call(Query query, int bytes, Attempts attempts, Consumer<Verdict> done) {
-            SendWindow.Request counted = window.begin(bytes, System.nanoTime());
+            SendWindow.Request counted = window.begin(bytes, calls.now());
             int failuresBefore = failuresInTurn;
             return new Call(calls, query, first(query), attempts, verdict -> {
-                long now = System.nanoTime();
+                long now = calls.now();
                 window.end(counted, verdict, now);
                 done.accept(verdict);
                 if (verdict instanceof Verdict.Take || isPage(verdict) && !hasGotResults) {
@@ -278,7 +278,7 @@ final class Batcher {
         private void unbatch(List<Operation> batch, int status) {
             forSingles.addAll(batch);
             if (status != 400) {
-                unbatchedUntil = System.nanoTime() + UNBATCHED_NANOS;
+                unbatchedUntil = calls.now() + UNBATCHED_NANOS;
             }
         }
 
@@ -342,7 +342,7 @@ final class Batcher {
         }
 
         void beginTimeout() {
-            attempts.restart(System.nanoTime());
+            attempts.restart(calls.now());
             isTimed = true;
         }
 
@@ -356,12 +356,12 @@ final class Batcher {
                 return;
             }
             tried.add(node);
-            follow(attempts.after(new Attempt.Answered(answer), System.nanoTime()));
+            follow(attempts.after(new Attempt.Answered(answer), calls.now()));
         }
 
         void failedWith(Attempts other) {
             if (!isDone) {
-                follow(attempts.afterFailureOf(other, System.nanoTime()));
+                follow(attempts.afterFailureOf(other, calls.now()));
             }
         }
 
@@ -371,7 +371,7 @@ final class Batcher {
                     tried.clear();
                     isTimed = false;
                 }
-                calls.loop().schedule(this::enqueue, again.delayNanos(), TimeUnit.NANOSECONDS);
+                var unused = calls.clock().pause(calls.loop(), this::enqueue, again.delayNanos());
             } else {
                 end(verdict);
             }

@@ -14,7 +14,6 @@ import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     private final Query query;
     private final Nodes nodes;
     private final EventLoop loop;
+    private final ClientClock clock;
     private final Attempts attempts;
     private final long timeoutNanos;
     private final Consumer<Verdict> done;
@@ -58,6 +58,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         this.query = query;
         this.nodes = shared.nodes();
         this.loop = shared.loop();
+        this.clock = shared.clock();
         this.attempts = attempts;
         this.timeoutNanos = shared.config().timeout().toNanos();
         this.done = done;
@@ -113,7 +114,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         }
         if (attempts.isRoundFresh()) {
             tried.clear();
-            roundBegun = System.nanoTime();
+            roundBegun = clock.nanos();
         }
         tried.add(node);
         path = query.path();
@@ -129,7 +130,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         Optional<Attempt.Held> hold = nodes.hold(node);
         if (hold.isPresent()) {
             stopTimer();
-            timer = loop.schedule(() -> decide(hold.get()), Attempts.PAUSE_NANOS_MIN, TimeUnit.NANOSECONDS);
+            timer = clock.pause(loop, () -> decide(hold.get()), Attempts.PAUSE_NANOS_MIN);
         }
         return hold.isPresent();
     }
@@ -165,8 +166,8 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     @Override
     public void answered(Answer received, boolean isReusable) {
         Answer answer = NodeAnswers.checked(query, received);
-        nodes.heed(node, answer, System.nanoTime());
-        nodes.clocks().heard(node, answer.header("stator-time"), System.nanoTime());
+        nodes.heed(node, answer, clock.nanos());
+        nodes.clocks().heard(node, answer.header("stator-time"), clock.nanos());
         NodeConnections.Connection used = connection;
         connection = null;
         if (used != null && isReusable) {
@@ -200,9 +201,9 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
             return; // a callback of another call has aborted this one
         }
         stopTimer();
-        Verdict verdict = attempts.after(attempt, System.nanoTime());
+        Verdict verdict = attempts.after(attempt, clock.nanos());
         if (verdict instanceof Verdict.TryAgain again) {
-            timer = loop.schedule(this::tryAgain, again.delayNanos(), TimeUnit.NANOSECONDS);
+            timer = clock.pause(loop, this::tryAgain, again.delayNanos());
         } else {
             end(verdict);
         }
@@ -223,13 +224,13 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     private void wakeAfter(long nanos) {
-        timerDue = System.nanoTime() + nanos;
-        timer = loop.schedule(this::waitedLong, nanos, TimeUnit.NANOSECONDS);
+        timerDue = clock.nanos() + nanos;
+        timer = clock.schedule(loop, this::waitedLong, nanos);
     }
 
     private void waitedLong() {
         timer = null;
-        long now = System.nanoTime();
+        long now = clock.nanos();
         boolean isOver = attempts.remaining(now) == 0;
         NodeConnections.Connection used = connection;
         boolean isWorthWaiting = used == null && nodes.to(node).isServing();
@@ -261,7 +262,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     private long remaining() {
-        return attempts.remaining(System.nanoTime());
+        return attempts.remaining(clock.nanos());
     }
 
     @SuppressWarnings("deprecation") // Netty 4.1 has no other way to leave out the validation, which WriteOptions does
@@ -283,7 +284,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
                     .ifPresent(millis -> headers.set("stator-deadline", Long.toString(millis)));
         }
         if (isBatch()) {
-            long left = timerDue - System.nanoTime();
+            long left = timerDue - clock.nanos();
             headers.set(
                     "stator-timeout", Math.max(1, Math.max(left / 2, left - BATCH_ANSWER_NANOS) / 1_000_000) + "ms");
         } else if (timeoutNanos != NODE_TIMEOUT_NANOS || isRetry) {

@@ -4,7 +4,12 @@ import io.netty.channel.EventLoop;
 import java.util.random.RandomGenerator;
 
 /** What the calls of one client share. All methods run on one loop. */
-record Calls(ClientConfig config, Nodes nodes, EventLoop loop, RandomGenerator random, Outage outage) {
+record Calls(
+        ClientConfig config, Nodes nodes, EventLoop loop, ClientClock clock, RandomGenerator random, Outage outage) {
+    long now() {
+        return clock.nanos();
+    }
+
     /** Returns the attempts of an operation whose time begins now. */
     Attempts attempts(RetryBudget budget) {
         return attempts(budget, outage);
@@ -24,7 +29,6 @@ record Calls(ClientConfig config, Nodes nodes, EventLoop loop, RandomGenerator r
     }
 
     private Attempts attempts(RetryBudget budget, Outage known) {
-        return new Attempts(
-                System.nanoTime(), config.timeout().toNanos(), nodes.routing().countUp(), budget, random, known);
+        return new Attempts(now(), config.timeout().toNanos(), nodes.routing().countUp(), budget, random, known);
     }
 }

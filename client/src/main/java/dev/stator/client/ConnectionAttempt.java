@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class ConnectionAttempt {
-    private static final long HANDSHAKE_MILLIS_MAX = 2_000;
+    private static final int HANDSHAKE_MILLIS_MAX = 2_000;
     private static final long NEXT_ADDRESS_MILLIS = 250;
 
     /**
@@ -50,7 +50,7 @@ final class ConnectionAttempt {
     private static final int CHUNK_BYTES_MAX = 8192;
 
     /** How connections are made, the same for all nodes. */
-    record ConnectionSetup(EventLoop loop, Bootstrap bootstrap, HostNames names, SslContext tls) {}
+    record ConnectionSetup(EventLoop loop, Bootstrap bootstrap, HostNames names, SslContext tls, ClientClock clock) {}
 
     /** Receives the result. One of the methods is called, once. */
     interface Listener {
@@ -139,7 +139,7 @@ final class ConnectionAttempt {
     /** Netty 4.1 compares no host names unless it is told to. */
     private SslHandler handshake(Channel fresh) {
         SslHandler handshake = means.tls().newHandler(fresh.alloc(), node.host(), node.port());
-        handshake.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
+        handshake.setHandshakeTimeoutMillis(means.clock().forNetty(HANDSHAKE_MILLIS_MAX));
         SSLParameters parameters = handshake.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         handshake.engine().setSSLParameters(parameters);

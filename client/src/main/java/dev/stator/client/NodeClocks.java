@@ -23,7 +23,7 @@ final class NodeClocks {
         }
     }
 
-    /** What the node's clock shows at that {@link System#nanoTime}; empty until a node has told its time. */
+    /** What the node's clock shows at that {@link ClientClock#nanos}; empty until a node has told its time. */
     OptionalLong millisAt(Address node, long nanos) {
         OptionalLong offset = offsets.getOrDefault(node, latest);
         return offset.isEmpty() ? offset : OptionalLong.of(offset.getAsLong() + TimeUnit.NANOSECONDS.toMillis(nanos));

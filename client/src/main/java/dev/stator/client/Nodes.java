@@ -89,7 +89,7 @@ final class Nodes {
         if (holds.isEmpty()) {
             return Optional.empty();
         }
-        long now = System.nanoTime();
+        long now = means.clock().nanos();
         holds.values().removeIf(hold -> now - hold.until() >= 0);
         return Optional.ofNullable(holds.get(node));
     }
@@ -130,8 +130,8 @@ final class Nodes {
         if (isClosed || !routing.nodes().contains(node)) {
             return;
         }
-        var unused =
-                loop.schedule(() -> probe(node, Math.min(PROBE_MILLIS_MAX, 2 * millis)), millis, TimeUnit.MILLISECONDS);
+        Runnable probe = () -> probe(node, Math.min(PROBE_MILLIS_MAX, 2 * millis));
+        var unused = means.clock().schedule(loop, probe, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     private void probe(Address node, long nextMillis) {

@@ -69,8 +69,9 @@ public final class StatorClient implements AutoCloseable {
     private final Executor callbacks;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private StatorClient(ClientConfig config, SslContext tls, HostNames.Lookup lookup, long seed, boolean mayBlock) {
-
+    /** @param mayBlock whether callbacks get threads of their own */
+    StatorClient(ClientConfig config, HostNames.Lookup lookup, ClientClock clock, long seed, boolean mayBlock) {
+        SslContext tls = ClientTls.of(config);
         this.writeIdPrefix = HexFormat.of().toHexDigits(new SplittableRandom(~seed).nextLong()) + "-";
         this.group = group();
         this.loop = group.next();
@@ -80,17 +81,22 @@ public final class StatorClient implements AutoCloseable {
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, clock.forNetty(CONNECT_MILLIS_MAX))
                 .option(ChannelOption.TCP_NODELAY, true);
         this.nodes = new Nodes(
                 new Routing(config.endpoints()),
-                new ConnectionAttempt.ConnectionSetup(loop, bootstrap, names, tls),
+                new ConnectionAttempt.ConnectionSetup(loop, bootstrap, names, tls, clock),
                 config.connectionsPerNode());
         Patience patience = config.patience();
         Consumer<String> warn = line -> later(() -> patience.warn().accept(line)); // its exception must end no call
         Outage outage = new Outage(new Patience(patience.limit(), warn));
-        this.calls = new Calls(config, nodes, loop, new SplittableRandom(seed), outage);
+        this.calls = new Calls(config, nodes, loop, clock, new SplittableRandom(seed), outage);
         this.batching = new BatchingClient(this, new Batcher(calls, () -> true));
+        if (config.isRingAware()) {
+            loop.execute(this::refreshRing);
+        } else {
+            ringKnown.complete(false);
+        }
     }
 
     /**
@@ -105,7 +111,7 @@ public final class StatorClient implements AutoCloseable {
 
     /** Opens a client, which fetches the ring in the background. */
     public static StatorClient open(ClientConfig config) {
-        return open(config, InetAddress::getAllByName);
+        return open(config, true);
     }
 
     /**
@@ -113,22 +119,12 @@ public final class StatorClient implements AutoCloseable {
      * Functions attached to them must not block, since all requests and timeouts wait for them.
      */
     public static StatorClient openWithCallbacksOnLoop(ClientConfig config) {
-        return open(config, InetAddress::getAllByName, false);
+        return open(config, false);
     }
 
-    static StatorClient open(ClientConfig config, HostNames.Lookup lookup) {
-        return open(config, lookup, true);
-    }
-
-    private static StatorClient open(ClientConfig config, HostNames.Lookup lookup, boolean mayBlock) {
-        StatorClient client =
-                new StatorClient(config, ClientTls.of(config), lookup, new SecureRandom().nextLong(), mayBlock);
-        if (config.isRingAware()) {
-            client.loop.execute(client::refreshRing);
-        } else {
-            client.ringKnown.complete(false);
-        }
-        return client;
+    private static StatorClient open(ClientConfig config, boolean mayBlock) {
+        long seed = new SecureRandom().nextLong();
+        return new StatorClient(config, InetAddress::getAllByName, new ClientClock(), seed, mayBlock);
     }
 
     public CompletableFuture<ReadResult> get(Key key) {

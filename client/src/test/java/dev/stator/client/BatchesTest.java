@@ -118,7 +118,7 @@ class BatchesTest {
     @CsvSource({"8000, 2, 14", "1000000, 1, 1"})
     void nodeThatHasNotAnsweredYetGetsOnlyTheSmallestWindow(int valueBytes, int requests, int sent) throws Exception {
         Semaphore arrived = new Semaphore(0);
-        StatorClient client = client(silentNode(arrived));
+        StatorClient client = client(node(FakeNode.silent(arrived)));
         Map<Key, byte[]> values = new LinkedHashMap<>();
         keys(100).forEach(key -> values.put(key, new byte[valueBytes]));
         CompletableFuture<Map<Key, WriteResult>> all = client.putAll(values);
@@ -264,6 +264,9 @@ class BatchesTest {
 
         assertThat(results.values()).hasSize(100_000).hasOnlyElementsOfType(WriteResult.NotApplied.class);
         assertThat(results.get(Key.of("k99999"))).asString().contains("not sent", "busy");
+        assertThat(opened.clock().elapsed())
+                .as("a few timeouts, by the test's clock")
+                .isLessThan(Duration.ofSeconds(20));
     }
 
     @ParameterizedTest
@@ -327,7 +330,7 @@ class BatchesTest {
     @Test
     void closingEndsAllOperations() throws Exception {
         Semaphore arrived = new Semaphore(0);
-        StatorClient client = client(silentNode(arrived));
+        StatorClient client = client(node(FakeNode.silent(arrived)));
         CompletableFuture<Map<Key, WriteResult>> all = client.deleteAll(keys(5_000));
         arrived.acquire(Batcher.BATCHES_AT_ONCE);
 
@@ -382,13 +385,6 @@ class BatchesTest {
         return node;
     }
 
-    private FakeNode silentNode(Semaphore arrived) throws Exception {
-        return node((exchange, asked) -> {
-            arrived.release();
-            FakeNode.awaiting(new CountDownLatch(1));
-        });
-    }
-
     private static ClientConfig config(FakeNode node) {
         return ClientConfig.of(List.of(node.address()), FakeNode.caPem())
                 .withoutRing()
@@ -400,8 +396,6 @@ class BatchesTest {
     }
 
     private StatorClient open(ClientConfig config) {
-        StatorClient client = StatorClient.open(config);
-        opened.add(client);
-        return client;
+        return opened.client(config);
     }
 }

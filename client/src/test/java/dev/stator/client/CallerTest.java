@@ -24,22 +24,22 @@ class CallerTest {
     private final CountDownLatch mayAnswer = new CountDownLatch(1);
 
     @AutoClose
-    private FakeNode node;
+    private final Opened opened = new Opened();
 
-    @AutoClose
+    private FakeNode node;
     private StatorClient client;
 
     @BeforeEach
     void open() throws Exception {
-        node = FakeNode.answering((exchange, asked) -> {
+        node = opened.add(FakeNode.answering((exchange, asked) -> {
             if (asked.method().equals("PUT")) {
                 arrived.release();
                 FakeNode.awaiting(mayAnswer);
             }
             exchange.getResponseHeaders().set("Stator-Time", "1000000000000");
             FakeNode.value("milk").answer(exchange, asked);
-        });
-        client = StatorClient.open(config());
+        }));
+        client = opened.client(config());
     }
 
     @Test
@@ -92,15 +92,12 @@ class CallerTest {
 
     @Test
     void deadlineOfAWriteIsTheEndOfItsAttemptByTheNodesClock() throws Exception {
-        long begun = System.nanoTime();
         client.blocking().get(KEY);
+        opened.clock().advance(Duration.ofMillis(40));
 
         client.blocking().delete(KEY, WriteOptions.PLAIN);
 
-        long tookMillis = Duration.ofNanos(System.nanoTime() - begun).toMillis() + 1;
-        assertThat(node.asked().get(1).headers().get("stator-deadline"))
-                .asLong()
-                .isBetween(1_000_000_002_500L, 1_000_000_002_500L + tookMillis);
+        assertThat(node.asked().get(1).headers()).containsEntry("stator-deadline", "1000000002540");
     }
 
     @Test

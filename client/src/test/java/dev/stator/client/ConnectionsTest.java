@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,10 +33,9 @@ class ConnectionsTest {
     private final Opened opened = new Opened();
 
     private BlockingClient client(HostNames.Lookup lookup, Address... endpoints) {
-        ClientConfig config = ClientConfig.of(List.of(endpoints), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofSeconds(8));
-        return opened.add(StatorClient.open(config, lookup)).blocking();
+        ClientConfig config =
+                ClientConfig.of(List.of(endpoints), FakeNode.caPem()).withoutRing();
+        return opened.client(config, lookup).blocking();
     }
 
     @Test
@@ -49,7 +47,8 @@ class ConnectionsTest {
                 first.eventLoop(),
                 new Bootstrap(),
                 new HostNames(host -> addresses("127.0.0.1"), Runnable::run),
-                SslContextBuilder.forClient().build());
+                SslContextBuilder.forClient().build(),
+                opened.clock());
         Nodes nodes = new Nodes(new Routing(List.of(node)), means, 4);
         for (EmbeddedChannel channel : List.of(first, second)) {
             Exchange exchange = channel.pipeline().get(Exchange.class);
@@ -65,7 +64,6 @@ class ConnectionsTest {
     }
 
     @Test
-    @Tag("ci")
     void nodeThatVanishesCostsOneRequestOneAttempt() throws Exception {
         int pooled = 4;
         CountDownLatch arrived = new CountDownLatch(pooled);
@@ -76,10 +74,10 @@ class ConnectionsTest {
         }));
         Relay relay = opened.add(Relay.before(node.address().port()));
         FakeNode other = opened.add(FakeNode.answering(FakeNode.value("milk")));
-        StatorClient client = opened.add(StatorClient.open(
+        StatorClient client = opened.client(
                 ClientConfig.of(List.of(new Address("127.0.0.1", relay.port()), other.address()), FakeNode.caPem())
                         .withoutRing()
-                        .withTimeout(Duration.ofSeconds(10))));
+                        .withTimeout(Duration.ofSeconds(8)));
         List<CompletableFuture<ReadResult>> reads = new ArrayList<>();
         for (int i = 0; i < 2 * pooled; i++) { // the two endpoints take turns
             reads.add(client.get(KEY));
@@ -87,6 +85,11 @@ class ConnectionsTest {
         assertThat(reads).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
 
         relay.hold();
+        List<CompletableFuture<ReadResult>> next = List.of(client.get(KEY), client.get(KEY));
+        CompletableFuture.anyOf(next.get(0), next.get(1)).get();
+        opened.clock().advance(Duration.ofSeconds(2));
+        assertThat(next).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
+        opened.clock().advance(Duration.ofSeconds(1)); // the probe must not take an old connection for a sign of life
         for (int i = 0; i < 2 * pooled; i++) {
             assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
         }
@@ -132,15 +135,17 @@ class ConnectionsTest {
     @Test
     void serverWithTheCertificateOfAnotherNameGetsNoRequest() throws Exception {
         FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
+        int port = node.address().port();
+        HostNames.Lookup loopback = host -> addresses("127.0.0.1");
 
-        ClientConfig config = ClientConfig.of(
-                        List.of(new Address("other.example", node.address().port())), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofSeconds(1));
-        StatorClient client = opened.add(StatorClient.open(config, host -> addresses("127.0.0.1")));
+        ReadResult result = client(loopback, new Address("other.example", port)).get(KEY);
 
-        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Failed.class);
-        assertThat(node.asked()).isEmpty();
+        assertThat(result).isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
+                .contains("its certificate is not trusted: No subject alternative DNS name matching other.example"));
+        assertThat(node.all()).isEmpty();
+        assertThat(client(loopback, new Address("localhost", port)).get(KEY))
+                .as("the same server under a name of its certificate")
+                .isInstanceOf(ReadResult.Found.class);
     }
 
     @Test
@@ -155,7 +160,7 @@ class ConnectionsTest {
         ClientConfig config = ClientConfig.of(List.of(hung.address()), FakeNode.caPem())
                 .withoutRing()
                 .withConnectionsPerNode(1);
-        StatorClient client = opened.add(StatorClient.open(config));
+        StatorClient client = opened.client(config);
         CompletableFuture<WriteResult> sent = client.put(KEY, new byte[1]);
         CompletableFuture<ReadResult> waiting = client.get(KEY);
         arrived.await();
@@ -174,9 +179,8 @@ class ConnectionsTest {
         }));
         ClientConfig config = ClientConfig.of(List.of(node.address()), FakeNode.caPem())
                 .withoutRing()
-                .withConnectionsPerNode(1)
-                .withTimeout(Duration.ofSeconds(10));
-        StatorClient client = opened.add(StatorClient.open(config));
+                .withConnectionsPerNode(1);
+        StatorClient client = opened.client(config);
 
         List<CompletableFuture<ReadResult>> reads = List.of(client.get(KEY), client.get(KEY), client.get(KEY));
 

@@ -19,16 +19,15 @@ class CredentialsTest {
     private static final Key KEY = Key.of("cart");
 
     @AutoClose
-    private final FakeNode gateway = FakeNode.answering(FakeNode.status(204));
+    private final Opened opened = new Opened();
 
+    private final FakeNode gateway = opened.add(FakeNode.answering(FakeNode.status(204)));
     private final ClientConfig config = ClientConfig.of(List.of(gateway.address()), FakeNode.caPem());
 
     CredentialsTest() throws Exception {}
 
-    private static WriteResult put(ClientConfig config) throws InterruptedException {
-        try (StatorClient client = StatorClient.open(config)) {
-            return client.blocking().put(KEY, new byte[1]);
-        }
+    private WriteResult put(ClientConfig config) throws InterruptedException {
+        return opened.client(config).blocking().put(KEY, new byte[1]);
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -33,25 +34,27 @@ final class FakeNode implements AutoCloseable {
         void answer(HttpExchange exchange, Asked asked) throws IOException;
     }
 
+    private static final SSLContext TLS = tls();
+
     private final HttpsServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Asked> asked = new CopyOnWriteArrayList<>();
     private volatile Script script;
 
-    private FakeNode(int port, Script script) throws IOException, GeneralSecurityException {
+    private FakeNode(int port, Script script) throws IOException {
         this.script = script;
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls()));
+        server.setHttpsConfigurator(new HttpsConfigurator(TLS));
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();
     }
 
-    static FakeNode answering(Script script) throws IOException, GeneralSecurityException {
+    static FakeNode answering(Script script) throws IOException {
         return new FakeNode(0, script);
     }
 
-    static FakeNode onPort(int port, Script script) throws IOException, GeneralSecurityException {
+    static FakeNode onPort(int port, Script script) throws IOException {
         return new FakeNode(port, script);
     }
 
@@ -96,6 +99,14 @@ final class FakeNode implements AutoCloseable {
 
     static Script breaksOff() {
         return (exchange, asked) -> exchange.close();
+    }
+
+    /** Counts each request as arrived, and never answers it. */
+    static Script silent(Semaphore arrived) {
+        return (exchange, asked) -> {
+            arrived.release();
+            awaiting(new CountDownLatch(1));
+        };
     }
 
     static void awaiting(CountDownLatch end) {
@@ -164,17 +175,19 @@ final class FakeNode implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    private static SSLContext tls() throws IOException, GeneralSecurityException {
+    private static SSLContext tls() {
         char[] password = "public".toCharArray(); // the key of a fake node on the loopback is no secret
-        KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream file = resource("fake-node.p12")) {
+            KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(file, password);
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, password);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), null, null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException(e);
         }
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, password);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
     }
 
     private static InputStream resource(String name) {

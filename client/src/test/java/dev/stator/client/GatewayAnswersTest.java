@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
@@ -131,7 +131,7 @@ class GatewayAnswersTest {
     @Test
     void pathOfAnEndpointIsInEveryRequest() throws Exception {
         Address address = Address.parse("https://" + gateway.address() + "/eu/cart/");
-        StatorClient client = opened.add(StatorClient.open(ClientConfig.of(List.of(address), FakeNode.caPem())));
+        StatorClient client = opened.client(ClientConfig.of(List.of(address), FakeNode.caPem()));
         client.ringKnown().get();
 
         client.blocking().deleteAll(List.of(KEY));
@@ -158,11 +158,10 @@ class GatewayAnswersTest {
     @Test
     void requestWaitsAsTold() throws Exception {
         gateway.answersFromNowOn(FakeNode.inTurn(FakeNode.foreign(503, "", "Retry-After", "1"), FakeNode.status(204)));
-        long begun = System.nanoTime();
 
         assertThat(client(config()).put(KEY, MILK)).isInstanceOf(WriteResult.Written.class);
 
-        assertThat(System.nanoTime() - begun).isGreaterThan(TimeUnit.SECONDS.toNanos(1));
+        assertThat(opened.clock().elapsed()).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
@@ -173,8 +172,7 @@ class GatewayAnswersTest {
                 FakeNode.problem(507, "{\"outcome\":\"unknown\"}"),
                 FakeNode.foreign(200, "maintenance"),
                 FakeNode.status(204)));
-        BatchingClient client = opened.add(
-                        StatorClient.open(config().withPatience(new Patience(Duration.ofMinutes(1), line -> {}))))
+        BatchingClient client = opened.client(config().withPatience(new Patience(Duration.ofMinutes(1), line -> {})))
                 .batching();
 
         WriteResult result = client.put(KEY, MILK, WriteOptions.PLAIN.withTtl(Duration.ofHours(1)))
@@ -193,7 +191,7 @@ class GatewayAnswersTest {
     void batchIsSentAgainAsABatchAfterAMaintenancePage() throws Exception {
         FakeNode.Script results = FakeNode.value("{\"results\":[{\"status\":204,\"context\":\"c\"}]}");
         gateway.answersFromNowOn(FakeNode.inTurn(results, FakeNode.foreign(200, "maintenance"), results));
-        BatchingClient client = opened.add(StatorClient.open(config())).batching();
+        BatchingClient client = opened.client(config()).batching();
         client.put(KEY, MILK, WriteOptions.PLAIN).get();
 
         assertThat(client.put(KEY, MILK, WriteOptions.PLAIN).get()).isInstanceOf(WriteResult.Written.class);
@@ -202,18 +200,23 @@ class GatewayAnswersTest {
 
     @Test
     void batchThatTimesOutDoesNotFailTheQueue() throws Exception {
+        Semaphore arrived = new Semaphore(0);
         gateway.answersFromNowOn((exchange, asked) -> {
             if (asked.body().contains("\"azA=\"") || asked.body().contains("\"azEwMA==\"")) { // k0 and k100
-                FakeNode.awaiting(new CountDownLatch(1));
+                FakeNode.silent(arrived).answer(exchange, asked);
             }
             String result = ",{\"status\":204,\"context\":\"c\"}";
             String results = result.repeat(asked.body().split("\"op\"", -1).length - 1);
             FakeNode.send(exchange, 200, "application/json", "{\"results\":[" + results.substring(1) + "]}");
         });
 
-        Map<Key, WriteResult> results =
-                client(config().withTimeout(Duration.ofSeconds(2))).deleteAll(keys(500));
+        CompletableFuture<Map<Key, WriteResult>> all = opened.client(config()).deleteAll(keys(500));
+        arrived.acquire(2);
+        opened.clock().advance(ClientConfig.TIMEOUT_MAX.dividedBy(2));
+        arrived.acquire(2); // both batches are sent again
+        opened.clock().advance(ClientConfig.TIMEOUT_MAX);
 
+        Map<Key, WriteResult> results = all.get();
         assertThat(List.copyOf(results.values()).subList(200, 500)).hasOnlyElementsOfType(WriteResult.Written.class);
         assertThat(results.get(Key.of("k0"))).isNotInstanceOf(WriteResult.Written.class);
     }
@@ -228,6 +231,6 @@ class GatewayAnswersTest {
     }
 
     private BlockingClient client(ClientConfig config) {
-        return opened.add(StatorClient.open(config)).blocking();
+        return opened.client(config).blocking();
     }
 }

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Lists the keys of a node that gives scripted pages. */
+@Timeout(60)
 class KeyIteratorTest {
     @AutoClose
     private final Opened opened = new Opened();
@@ -69,6 +71,6 @@ class KeyIteratorTest {
     private BlockingClient client(FakeNode node) {
         ClientConfig config =
                 ClientConfig.of(List.of(node.address()), FakeNode.caPem()).withoutRing();
-        return opened.add(StatorClient.open(config)).blocking();
+        return opened.client(config).blocking();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.ring.Key;
+import dev.stator.testkit.TestPorts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +25,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class StatorClientTest {
     private static final Key KEY = Key.of("cart");
+
+    /** A quarter of the default timeout. */
+    private static final Duration FIRST_WAIT = Duration.ofMillis(1_250);
 
     @AutoClose
     private final Opened opened = new Opened();
@@ -142,11 +146,10 @@ class StatorClientTest {
 
     @Test
     void requestToAStoppedNodeGoesToAnother() throws Exception {
-        FakeNode gone = node(FakeNode.value("never"));
+        Address gone = new Address("127.0.0.1", TestPorts.free());
         FakeNode other = node(FakeNode.value("milk"));
-        gone.close();
 
-        StatorClient client = open(ClientConfig.of(List.of(gone.address(), other.address()), FakeNode.caPem())
+        StatorClient client = open(ClientConfig.of(List.of(gone, other.address()), FakeNode.caPem())
                 .withoutRing());
 
         for (int i = 0; i < 4; i++) {
@@ -178,30 +181,30 @@ class StatorClientTest {
             if (host.equals("slow.example")) {
                 FakeNode.awaiting(end);
             }
-            return InetAddress.getAllByName(host);
+            return new InetAddress[] {InetAddress.getLoopbackAddress()};
         };
-        ClientConfig config = ClientConfig.of(List.of(new Address("slow.example", 1), node.address()), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofSeconds(8));
-        StatorClient client = StatorClient.open(config, lookup);
-        opened.add(client);
+        List<Address> endpoints = List.of(new Address("slow.example", TestPorts.free()), node.address());
+        StatorClient client =
+                opened.client(ClientConfig.of(endpoints, FakeNode.caPem()).withoutRing(), lookup);
 
+        List<CompletableFuture<ReadResult>> reads = List.of(client.get(KEY), client.get(KEY)); // one for each endpoint
+
+        assertThat(CompletableFuture.anyOf(reads.get(0), reads.get(1)).get()).isInstanceOf(ReadResult.Found.class);
+        opened.clock().advance(FIRST_WAIT);
+        assertThat(reads).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
         for (int i = 0; i < 10; i++) {
             assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
         }
-
-        assertThat(node.asked()).hasSizeGreaterThanOrEqualTo(10);
+        assertThat(node.asked()).hasSize(12);
     }
 
     @Test
     void unknownHostNameIsReported() throws Exception {
         ClientConfig config = ClientConfig.of(List.of(new Address("nowhere.example", 1)), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofMillis(300));
-        StatorClient client = StatorClient.open(config, host -> {
+                .withoutRing();
+        StatorClient client = opened.client(config, host -> {
             throw new UnknownHostException(host);
         });
-        opened.add(client);
 
         assertThat(client.blocking().get(KEY))
                 .isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
@@ -269,7 +272,7 @@ class StatorClientTest {
     @Test
     void writeThatEveryNodeRefusedIsNotApplied() throws Exception {
         FakeNode node = node(FakeNode.problem(503, "{\"outcome\":\"not-applied\",\"detail\":\"busy\"}"));
-        StatorClient client = open(config(node).withTimeout(Duration.ofSeconds(2)));
+        StatorClient client = open(config(node));
 
         assertThat(client.blocking().put(KEY, bytes("milk"))).isEqualTo(new WriteResult.NotApplied(503, "busy"));
         assertThat(node.asked().size()).isGreaterThan(1);
@@ -277,32 +280,53 @@ class StatorClientTest {
 
     @Test
     void hungNodeDelaysTheAnswerByAQuarterOfTheTimeout() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
-        opened.add(end::countDown);
-        FakeNode hung = node((exchange, asked) -> FakeNode.awaiting(end));
+        Semaphore arrived = new Semaphore(0);
+        FakeNode hung = node(FakeNode.silent(arrived));
         FakeNode other = node(FakeNode.value("milk"));
         StatorClient client = open(ClientConfig.of(List.of(hung.address(), other.address()), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofSeconds(2)));
+                .withoutRing());
+        List<CompletableFuture<ReadResult>> reads = List.of(client.get(KEY), client.get(KEY)); // one for each endpoint
+        CompletableFuture.anyOf(reads.get(0), reads.get(1)).get();
+        arrived.acquire();
 
-        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
-        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
-        assertThat(hung.asked()).as("requests to the hung node").isNotEmpty();
+        opened.clock().advance(FIRST_WAIT);
+
+        assertThat(reads).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
+        assertThat(opened.clock().elapsed()).isEqualTo(FIRST_WAIT);
+        assertThat(hung.asked()).hasSize(1);
     }
 
     @Test
     void requestThatNeedsMoreThanAQuarterOfTheTimeoutSucceeds() throws Exception {
+        Semaphore arrived = new Semaphore(0);
+        CountDownLatch due = new CountDownLatch(1);
         FakeNode slow = node((exchange, asked) -> {
-            CountDownLatch due = new CountDownLatch(1);
-            CompletableFuture.delayedExecutor(2_300, TimeUnit.MILLISECONDS).execute(due::countDown);
+            arrived.release();
             FakeNode.awaiting(due);
             FakeNode.value("milk").answer(exchange, asked);
         });
-        StatorClient client = open(ClientConfig.of(List.of(slow.address()), FakeNode.caPem())
-                .withoutRing()
-                .withTimeout(Duration.ofSeconds(8)));
+        CompletableFuture<ReadResult> read = open(config(slow)).get(KEY);
+        arrived.acquire();
+        opened.clock().advance(FIRST_WAIT);
+        arrived.acquire();
 
-        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
+        opened.clock().advance(FIRST_WAIT.plusMillis(300));
+        due.countDown();
+
+        assertThat(read.get()).isInstanceOf(ReadResult.Found.class);
+        assertThat(slow.asked()).as("the second attempt is not abandoned").hasSize(2);
+    }
+
+    @Test
+    void requestWithoutAnAnswerEndsByTheClockOfTheSystem() throws Exception {
+        FakeNode hung = node(FakeNode.silent(new Semaphore(0)));
+        Duration timeout = Duration.ofMillis(200);
+        StatorClient client = opened.add(StatorClient.open(config(hung).withTimeout(timeout)));
+        long begun = System.nanoTime();
+
+        assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Failed.class);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(timeout);
     }
 
     @Test
@@ -338,8 +362,7 @@ class StatorClientTest {
             peers.add(exchange.getRemoteAddress().toString());
             FakeNode.value("milk").answer(exchange, asked);
         });
-        StatorClient client = open(config(node).withConnectionsPerNode(3).withTimeout(Duration.ofSeconds(10)));
-        client.blocking().get(KEY); // the first handshake takes long, so a request may be tried twice
+        StatorClient client = open(config(node).withConnectionsPerNode(3));
 
         List<CompletableFuture<ReadResult>> reads = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
@@ -352,15 +375,25 @@ class StatorClientTest {
 
     @Test
     void returningNodeIsUsedAgain() throws Exception {
-        FakeNode first = node(FakeNode.value("milk"));
-        StatorClient client = open(config(first).withTimeout(Duration.ofSeconds(10)));
+        int port = TestPorts.free();
+        FakeNode first = opened.add(FakeNode.onPort(port, FakeNode.value("milk")));
+        CountDownLatch connections = new CountDownLatch(5);
+        CountDownLatch isBack = new CountDownLatch(1);
+        ClientConfig config = ClientConfig.of(List.of(new Address("localhost", port)), FakeNode.caPem());
+        StatorClient client = opened.client(config.withoutRing(), host -> {
+            connections.countDown();
+            if (connections.getCount() == 0) { // one has succeeded, and three were refused
+                FakeNode.awaiting(isBack);
+            }
+            return new InetAddress[] {InetAddress.getLoopbackAddress()};
+        });
         assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
-        int port = first.address().port();
         first.close();
 
-        CompletableFuture<ReadResult> meanwhile = client.get(KEY); // the request waits for the node, with pauses
-        FakeNode again = FakeNode.onPort(port, FakeNode.value("beer"));
-        opened.add(again);
+        CompletableFuture<ReadResult> meanwhile = client.get(KEY);
+        connections.await();
+        FakeNode again = opened.add(FakeNode.onPort(port, FakeNode.value("beer")));
+        isBack.countDown();
 
         assertThat(meanwhile.get()).isInstanceOf(ReadResult.Found.class);
         assertThat(again.asked()).isNotEmpty();
@@ -370,7 +403,7 @@ class StatorClientTest {
     void serverWithAnUntrustedCertificateGetsNoRequest() throws Exception {
         FakeNode node = node(FakeNode.value("milk"));
         ClientConfig trustingOthers =
-                new ClientConfig(List.of(node.address()), Optional.empty(), Duration.ofSeconds(3), 1, false);
+                new ClientConfig(List.of(node.address()), Optional.empty(), Duration.ofMillis(100), 1, false);
 
         assertThat(open(trustingOthers).blocking().get(KEY))
                 .isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
@@ -400,9 +433,7 @@ class StatorClientTest {
     }
 
     private StatorClient open(ClientConfig config) {
-        StatorClient client = StatorClient.open(config);
-        opened.add(client);
-        return client;
+        return opened.client(config);
     }
 
     private static byte[] bytes(String text) {

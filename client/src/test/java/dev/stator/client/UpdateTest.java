@@ -27,10 +27,10 @@ class UpdateTest {
     boolean isBlocking;
 
     @AutoClose
-    private final FakeNode node = FakeNode.answering(FakeNode.status(404));
+    private final Opened opened = new Opened();
 
-    @AutoClose
-    private final StatorClient client = StatorClient.open(
+    private final FakeNode node = opened.add(FakeNode.answering(FakeNode.status(404)));
+    private final StatorClient client = opened.client(
             ClientConfig.of(List.of(node.address()), FakeNode.caPem()).withoutRing());
 
     UpdateTest() throws Exception {}
