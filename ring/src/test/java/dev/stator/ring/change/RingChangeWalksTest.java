@@ -9,6 +9,7 @@ import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.Plan;
 import dev.stator.ring.plan.PlanRequest;
 import dev.stator.ring.plan.WeightedDisk;
+import dev.stator.testkit.TestProfile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class RingChangeWalksTest {
 
     @Test
     void everyRandomChangeEndsAndNoReadMissesAnAcknowledgedWrite() {
-        for (long seed = 0; seed < 300; seed++) {
+        for (long seed = 0; seed < TestProfile.size(30, 300); seed++) {
             SimulatedCluster cluster = new SimulatedCluster(seed, 3 + (int) (seed % 4));
             try {
                 for (int i = 0; i < 60; i++) {
@@ -33,7 +34,7 @@ class RingChangeWalksTest {
 
     @Test
     void aChangeMovesNoMoreReplicasThanThePlannersFewest() {
-        for (long seed = 0; seed < 60; seed++) {
+        for (long seed = 0; seed < TestProfile.size(8, 60); seed++) {
             SimulatedCluster cluster = new SimulatedCluster(seed, 3 + (int) (seed % 4));
             runToTheEnd(cluster);
             cluster.begun = 0;
@@ -52,7 +53,7 @@ class RingChangeWalksTest {
 
     @Test
     void changeThatIsTakenBackHalfWayEnds() {
-        for (long seed = 0; seed < 40; seed++) {
+        for (long seed = 0; seed < TestProfile.size(8, 40); seed++) {
             SimulatedCluster cluster = new SimulatedCluster(seed, 5);
             for (int size : new int[] {3, 5, 3, 5}) {
                 cluster.want(size);

@@ -3,6 +3,7 @@ package dev.stator.ring.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.ring.DiskId;
+import dev.stator.testkit.TestProfile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +16,7 @@ class PlacementPlannerLawsTest {
 
     @Test
     void smallClustersArePlannedWithTheFewestPossibleMoves() {
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed = 0; seed < TestProfile.size(200, 2_000); seed++) {
             RandomCluster cluster = new RandomCluster(seed, 4, 5, 8);
             List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
@@ -38,7 +39,7 @@ class PlacementPlannerLawsTest {
 
     @Test
     void middlingClustersKeepAllRulesThroughJoinsLeavesAndEdits() {
-        for (long seed = 10_000; seed < 10_200; seed++) {
+        for (long seed = 10_000; seed < 10_000 + TestProfile.size(12, 200); seed++) {
             RandomCluster cluster = new RandomCluster(seed, 7, 10, 60);
             List<List<DiskId>> present = seed % 4 == 0 ? cluster.anyTable() : List.of();
             for (int step = 1; step <= STEPS; step++) {
@@ -55,7 +56,7 @@ class PlacementPlannerLawsTest {
 
     @Test
     void planningAgainChangesNothing() {
-        for (long seed = 20_000; seed < 20_300; seed++) {
+        for (long seed = 20_000; seed < 20_000 + TestProfile.size(30, 300); seed++) {
             RandomCluster cluster = new RandomCluster(seed, 5, 8, 20);
             Plan plan = PlacementPlanner.plan(PlanRequest.initial(cluster.disks(), cluster.factor, cluster.partitions));
 
@@ -69,7 +70,7 @@ class PlacementPlannerLawsTest {
 
     @Test
     void theOrderInWhichNodesAreListedDoesNotMatter() {
-        for (long seed = 30_000; seed < 30_300; seed++) {
+        for (long seed = 30_000; seed < 30_000 + TestProfile.size(30, 300); seed++) {
             RandomCluster cluster = new RandomCluster(seed, 5, 8, 20);
             List<List<DiskId>> present = cluster.anyTable();
             List<WeightedDisk> shuffled = new ArrayList<>(cluster.disks());

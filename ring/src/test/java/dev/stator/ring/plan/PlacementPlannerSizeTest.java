@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the largest supported clusters: 10,000 nodes, 131,072 partitions. A plan takes a second or two. */
+@Tag("ci")
 class PlacementPlannerSizeTest {
     private static final int NODES = 10_000;
     private static final int PARTITIONS = 131_072;
@@ -20,13 +21,11 @@ class PlacementPlannerSizeTest {
     }
 
     @Test
-    @Tag("ci")
     void tenThousandNodesInAZoneEachArePlanned() {
         growAndShrink(NODES);
     }
 
     @Test
-    @Tag("ci")
     void planAfterManyChangesAtOnceKeepsAllRules() {
         Random random = new Random(4711);
         List<WeightedDisk> before = nodes(2);
@@ -42,7 +41,6 @@ class PlacementPlannerSizeTest {
     }
 
     @Test
-    @Tag("ci")
     void millionPartitionsAreReplannedForAHeavySixthNode() {
         List<WeightedDisk> nodes = new ArrayList<>(nodes(5).subList(0, 5));
         Plan first = checked(PlanRequest.initial(nodes, 3, PlanRequest.MAX_PARTITIONS));
