@@ -48,6 +48,14 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The JDK's server, the tests' fake store, else waits 40 ms between head and body of each answer. -->
+          <systemPropertyVariables><sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay></systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

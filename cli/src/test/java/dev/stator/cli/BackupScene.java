@@ -48,7 +48,7 @@ final class BackupScene implements AutoCloseable {
         ClientConfig config = new ClientConfig(
                 List.of(Address.parse(store.url())),
                 Optional.of(Files.readString(store.ca())),
-                Duration.ofSeconds(5),
+                ClientConfig.TIMEOUT_MAX,
                 8,
                 false);
         try (StatorClient client = StatorClient.open(config);

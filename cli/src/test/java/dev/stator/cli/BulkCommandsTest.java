@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +174,7 @@ class BulkCommandsTest {
     @Test
     void anEqualValueWithAnotherLifetimeIsAnotherValue() throws IOException {
         keys.with("shorter", "x", "60000ms").with("equal", "x", "600000ms").with("endless", "x");
-        String end = Instant.now().plusSeconds(600).toString();
+        Instant end = Instant.now().plusSeconds(600);
         String lines = "";
         for (String key : new String[] {"shorter", "equal", "endless"}) {
             lines += "{\"key\":\"" + key + "\",\"versions\":[{\"contentType\":\"text/plain\",\"value\":\"eA==\","
@@ -185,18 +186,25 @@ class BulkCommandsTest {
                         + " (--replace replaces them)\n");
         Called.withInput(lines, store.called("import", "--replace", "-")).prints("2 keys written, 1 unchanged\n");
 
-        assertThat(keys.values().values()).allMatch(value -> value.matches("x(600000|59[0-9]{4})ms"));
+        assertThat(keys.values().values()).allSatisfy(value -> assertLastsUntil(value.substring(1), end, 600_000));
+    }
+
+    /** @param millisMax the lifetime before the import began */
+    private static void assertLastsUntil(String ttl, Instant end, long millisMax) {
+        assertThat(ttl.replace("ms", ""))
+                .asLong()
+                .isBetween(Duration.between(Instant.now(), end).toMillis(), millisMax);
     }
 
     @Test
     void valuesKeepTheRestOfTheirLifetime() {
-        String future = Instant.now().plusSeconds(1_000).toString();
+        Instant future = Instant.now().plusSeconds(1_000);
         String lines = "{\"key\":\"a\",\"versions\":[{\"value\":\"\",\"expires\":\"2026-01-01T00:00:00Z\"}]}\n"
                 + "{\"key\":\"b\",\"versions\":[{\"value\":\"\",\"expires\":\"" + future + "\"}]}\n";
 
         Called.withInput(lines, store.called("import", "-")).prints("1 key written, 1 expired\n");
 
-        assertThat(keys.values().get("b")).matches("99[0-9]{4}ms");
+        assertLastsUntil(String.valueOf(keys.values().get("b")), future, 999_999);
     }
 
     @Test

@@ -5,15 +5,21 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.stator.client.Address;
+import dev.stator.client.ClientConfig;
+import dev.stator.client.Patience;
+import dev.stator.client.StatorClient;
 import dev.stator.operator.certificate.CertificateAuthority;
 import dev.stator.operator.certificate.Credential;
 import dev.stator.operator.certificate.ServerNames;
+import dev.stator.ring.Key;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
@@ -23,7 +29,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -34,11 +42,18 @@ public final class FakeStore implements AutoCloseable {
     /** A recorded request. */
     record Asked(String method, String path, String context, String type, String body) {}
 
+    @SuppressWarnings("TimeInStaticInitializer") // TLS reads the clock, and the authority outlasts any run
+    private static final CertificateAuthority AUTHORITY = CertificateAuthority.create("test", Instant.now());
+
+    private static final SSLContext TLS = tls();
+    private static final AtomicBoolean IS_WARM = new AtomicBoolean();
+
     private final HttpsServer users;
     private final HttpServer admin;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Path ca;
     private final List<Asked> asked = new CopyOnWriteArrayList<>();
+    private volatile boolean isDiscouraging;
     private volatile int status = 204;
     private volatile String ttl = "";
     private volatile String type = "application/octet-stream";
@@ -49,33 +64,51 @@ public final class FakeStore implements AutoCloseable {
 
     public FakeStore(Path directory) throws Exception {
         InetSocketAddress anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        CertificateAuthority authority = CertificateAuthority.create("test", Instant.now());
         ca = Files.writeString(
-                directory.resolve("fake-ca.crt"), authority.credential().certificatePem());
+                directory.resolve("fake-ca.crt"), AUTHORITY.credential().certificatePem());
         users = HttpsServer.create(anywhere, 0);
-        users.setHttpsConfigurator(new HttpsConfigurator(tls(authority.issue(
-                "cart",
-                ServerNames.local("cart"),
-                CertificateAuthority.Purpose.SERVER,
-                Duration.ofDays(1),
-                Instant.now()))));
+        users.setHttpsConfigurator(new HttpsConfigurator(TLS));
         users.createContext("/", this::answer);
         users.setExecutor(threads); // by default one connection in its handshake holds up all others
         users.start();
         admin = HttpServer.create(anywhere, 0);
         admin.createContext("/status", exchange -> send(exchange, 200, "application/json", adminBody));
         admin.start();
+        if (!IS_WARM.getAndSet(true)) {
+            warmUp();
+        }
     }
 
-    private static SSLContext tls(Credential server) throws Exception {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, new char[0]);
-        store.setKeyEntry("server", server.key(), new char[0], new Certificate[] {server.certificate()});
-        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
+    /** The first request of a JVM loads so many classes that it can time out on a busy machine. */
+    private void warmUp() throws IOException, InterruptedException {
+        ClientConfig config = ClientConfig.of(List.of(Address.parse(url())), Files.readString(ca))
+                .withoutRing()
+                .withPatience(new Patience(Duration.ofMinutes(2), warning -> {}));
+        try (StatorClient client = StatorClient.open(config)) {
+            client.blocking().put(Key.of("first"), new byte[1]);
+        }
+        asked.clear();
+    }
+
+    private static SSLContext tls() {
+        Credential server = AUTHORITY.issue(
+                "cart",
+                ServerNames.local("cart"),
+                CertificateAuthority.Purpose.SERVER,
+                Duration.ofDays(1),
+                Instant.now());
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, new char[0]);
+            store.setKeyEntry("server", server.key(), new char[0], new Certificate[] {server.certificate()});
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, new char[0]);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys.getKeyManagers(), null, null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Sets the answer to all later requests. */
@@ -83,6 +116,12 @@ public final class FakeStore implements AutoCloseable {
         status = newStatus;
         type = newType;
         body = newBody;
+        return this;
+    }
+
+    /** Lets all later errors ask for a pause beyond any timeout, so that a command ends without waiting. */
+    public FakeStore discouragesRetries() {
+        isDiscouraging = true;
         return this;
     }
 
@@ -111,11 +150,16 @@ public final class FakeStore implements AutoCloseable {
         return ca;
     }
 
-    /** Returns the words of a command for this store. */
+    /** Returns the words of a command for this store, with the longest timeout unless the words set one. */
     String[] called(String... words) {
-        String[] all = java.util.Arrays.copyOf(words, words.length + 4);
-        System.arraycopy(new String[] {"--endpoint", url(), "--ca", ca.toString()}, 0, all, words.length, 4);
-        return all;
+        Stream<String> timeout = List.of(words).contains("--timeout") ? Stream.empty() : Stream.of("--timeout", "10s");
+        return addressed(Stream.concat(Stream.of(words), timeout).toArray(String[]::new));
+    }
+
+    /** Returns these words with the address and the CA of this store. */
+    String[] addressed(String... words) {
+        return Stream.concat(Stream.of(words), Stream.of("--endpoint", url(), "--ca", ca.toString()))
+                .toArray(String[]::new);
     }
 
     /**
@@ -158,6 +202,9 @@ public final class FakeStore implements AutoCloseable {
                 header(exchange, "Stator-Context"),
                 header(exchange, "Content-Type"),
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+        if (isDiscouraging) {
+            exchange.getResponseHeaders().set("Retry-After", "30");
+        }
         if (failures.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             send(exchange, 500, "text/plain", "not yet");
         } else {

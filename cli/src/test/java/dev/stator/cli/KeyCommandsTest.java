@@ -3,6 +3,7 @@ package dev.stator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.cli.command.key.GetCommand;
+import dev.stator.testkit.TestPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -178,10 +179,8 @@ class KeyCommandsTest {
         store.answers(400, PROBLEM, "{\"detail\":\"no\"}");
         Called.with(store.called("get", "cart")).isError(Main.FAILED).says("no");
 
-        store.answers(503, PROBLEM, "{\"detail\":\"the node has no ring yet\"}");
-        Called.with(store.called("get", "cart", "--timeout", "1s"))
-                .isError(Main.FAILED)
-                .says("the node has no ring yet");
+        store.discouragesRetries().answers(503, PROBLEM, "{\"detail\":\"the node has no ring yet\"}");
+        Called.with(store.called("get", "cart")).isError(Main.FAILED).says("the node has no ring yet");
     }
 
     @Test
@@ -301,10 +300,8 @@ class KeyCommandsTest {
         store.answers(507, PROBLEM, "{\"detail\":\"disks are full\",\"outcome\":\"not-applied\"}");
         Called.with(store.called("delete", "cart")).isError(Main.FAILED).says("not written: disks are full");
 
-        store.answers(504, PROBLEM, "{\"detail\":\"1 of 2\",\"outcome\":\"unknown\"}");
-        Called.with(store.called("put", "cart", "x", "--timeout", "1s"))
-                .isError(Main.FAILED)
-                .says("may have been done or not");
+        store.discouragesRetries().answers(504, PROBLEM, "{\"detail\":\"1 of 2\",\"outcome\":\"unknown\"}");
+        Called.with(store.called("put", "cart", "x")).isError(Main.FAILED).says("may have been done or not");
     }
 
     /** The launcher may have sent the write before, without a clear answer. */
@@ -339,24 +336,30 @@ class KeyCommandsTest {
 
     @Test
     void untrustedCertificateIsReported() {
-        Called.with("get", "cart", "--endpoint", store.url(), "--timeout", "1s")
-                .isError(Main.FAILED)
-                .says("certificate is not trusted");
+        failedGet(store.url()).isError(Main.FAILED).says("certificate is not trusted");
     }
 
     @Test
     void unknownHostIsReported() {
-        Called.with("get", "cart", "--endpoint", "unknown.invalid", "--timeout", "5s")
-                .isError(Main.FAILED)
-                .says("unknown host");
+        String name = "x".repeat(64) + ".invalid"; // too long for DNS, so no query leaves the machine
+
+        failedGet(name).isError(Main.FAILED).says("unknown host");
     }
 
     @Test
     void unreachableNodeIsReported() {
-        store.close();
+        String address = "127.0.0.1:" + TestPorts.free();
 
-        Called.with(store.called("get", "cart", "--timeout", "500ms"))
-                .isError(Main.FAILED)
-                .says(store.url().substring("https://".length()) + ": Connection refused");
+        failedGet(address).isError(Main.FAILED).says(address + ": Connection refused");
+    }
+
+    /** A get retries until its timeout. So this is short at first, and longer if the machine was too slow for it. */
+    private static Called failedGet(String endpoint) {
+        for (int millis = 100; ; millis *= 10) {
+            Called called = Called.with("get", "cart", "--endpoint", endpoint, "--timeout", millis + "ms");
+            if (millis == 10_000 || !called.err().matches("(?s).*(no answer in|timed out).*")) {
+                return called;
+            }
+        }
     }
 }

@@ -33,12 +33,15 @@ final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAGE_KEYS = 2;
 
-    private record Version(int number, String type, byte[] value, Instant modified, String ttl) {
-        /** When it expires, if its lifetime began just now. */
+    private record Version(int number, String type, byte[] value, Instant modified, String ttl, Instant stored) {
+        Version(int number, String type, byte[] value, Instant modified, String ttl) {
+            this(number, type, value, modified, ttl, Instant.now());
+        }
+
         Optional<String> expires(DateTimeFormatter format) {
             return Optional.of(ttl)
                     .filter(text -> !text.isEmpty())
-                    .map(text -> Instant.now().plusMillis(Long.parseLong(text.replace("ms", ""))))
+                    .map(text -> stored.plusMillis(Long.parseLong(text.replace("ms", ""))))
                     .map(end -> format.format(end.atOffset(ZoneOffset.UTC)));
         }
     }

@@ -52,8 +52,9 @@ class MistakenDeleteTest {
 
         Called failed = scene.restore("--before", "2099-01-01T00:00Z", "--prefix=key/3", "--replace");
 
-        String command = "stator restore --from " + scene.place + " --name one --prefix key/3 --replace --endpoint "
-                + scene.store.url() + " --ca " + scene.store.ca() + "\n";
+        String command = "stator restore --from " + scene.place
+                + " --name one --prefix key/3 --replace --timeout 10s --endpoint " + scene.store.url() + " --ca "
+                + scene.store.ca() + "\n";
         assertThat(failed.out()).contains(command);
         assertThat(failed.isError(1).err()).endsWith(command);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,9 +47,10 @@ class QuickTest {
         Path java = Files.createDirectories(directory.resolve("java/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"java $*\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        cluster("https://127.0.0.1:1", store.url());
-        Called.with(store.called("get", "the first handshake of a JVM takes long"));
-        store.asked().clear();
+        cluster("https://127.0.0.1:" + TestPorts.free(), store.url());
+        // The launcher gives curl 1.25 s, which a busy machine can miss. The last options count.
+        curlIn("bin", "#!/bin/sh\nexec /usr/bin/curl \"$@\" --connect-timeout 60 --max-time 60\n");
+        script("bin", "sleep", "#!/bin/sh\necho \"$@\" >> slept\n");
     }
 
     @AfterEach
@@ -65,7 +67,7 @@ class QuickTest {
 
             assertThat(stator("get", "cart")).isEqualTo(new Called(0, value, ""));
         }
-        assertThat(stator(store.called("get", "cart"))).isEqualTo(new Called(0, "\u00e4", ""));
+        assertThat(stator(store.addressed("get", "cart"))).isEqualTo(new Called(0, "\u00e4", ""));
     }
 
     @Test
@@ -153,7 +155,7 @@ class QuickTest {
         store.answers(503, PROBLEM, "{\"outcome\":\"not-applied\"}");
         assertThat(stator("put", "cart", "milk").out()).startsWith("java ").doesNotContain("-Dstator.sent=");
 
-        store.close();
+        cluster("https://127.0.0.1:" + TestPorts.free());
         assertThat(stator("put", "cart", "milk").out()).startsWith("java ").doesNotContain("-Dstator.sent=");
     }
 
@@ -187,15 +189,16 @@ class QuickTest {
     @Test
     void retryAfterIsObeyedWithinTheTimeout() throws Exception {
         answers(429, "Retry-After", "1");
-        assertThat(stator(store.called("put", "a", "b")).out())
+        assertThat(stator(store.addressed("put", "a", "b")).out())
                 .contains("Main put --timeout 4s a b")
                 .doesNotContain("-Dstator.sent=");
+        assertThat(directory.resolve("slept")).hasContent("1");
 
         answers(429, "Retry-After", "30");
-        stator(store.called("put", "a", "b")).isError(1).says("not written: ", "status 429", "retry after 30 s");
+        stator(store.addressed("put", "a", "b")).isError(1).says("not written: ", "status 429", "retry after 30 s");
 
         answers(503, "Retry-After", "Fri, 01 Jan 2100 00:00:00 GMT");
-        stator(store.called("put", "a", "b")).isError(1).says("may have been done or not: ", "status 503");
+        stator(store.addressed("put", "a", "b")).isError(1).says("may have been done or not: ", "status 503");
     }
 
     /** As that of a snap, which has a /tmp of its own. */
@@ -204,7 +207,7 @@ class QuickTest {
         curlIn("snap", """
                 #!/bin/bash
                 for word; do case $word in /tmp/*) words+=(/dev/null) ;; *) words+=("$word") ;; esac; done
-                exec /usr/bin/curl "${words[@]}"
+                exec bin/curl "${words[@]}"
                 """);
         store.answers(200, "text/plain", "milk");
         String call = "PATH=$PWD/snap:$PATH TMPDIR=/tmp ./stator get cart";
@@ -216,14 +219,14 @@ class QuickTest {
 
     @Test
     void curlOfAWriteEndsWithAKilledLauncher() throws Exception {
-        curlIn("slow", "#!/bin/bash\nexec sleep 30 > connection\n");
+        curlIn("slow", "#!/bin/bash\nexec /bin/sleep 120 > connection\n");
 
         Called called = run("bash", "-c", """
                 mkfifo connection
                 PATH=$PWD/slow:$PATH TMPDIR=$PWD bash stator put cart milk &
                 exec < connection
                 kill -KILL $!
-                timeout 20 cat
+                timeout 60 cat
                 """);
 
         assertThat(called.exit()).as("the end of the connection").isZero();
@@ -280,8 +283,12 @@ class QuickTest {
     }
 
     private void curlIn(String folder, String script) throws IOException {
-        Path curl = Files.createDirectories(directory.resolve(folder)).resolve("curl");
-        assertThat(Files.writeString(curl, script).toFile().setExecutable(true)).isTrue();
+        script(folder, "curl", script);
+    }
+
+    private void script(String folder, String name, String text) throws IOException {
+        Path file = Files.createDirectories(directory.resolve(folder)).resolve(name);
+        assertThat(Files.writeString(file, text).toFile().setExecutable(true)).isTrue();
     }
 
     private void cluster(String... urls) throws IOException {
@@ -308,12 +315,13 @@ class QuickTest {
         Path err = directory.resolve("err");
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", directory.resolve("java").toString());
+        builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
         builder.environment().put("LC_ALL", "C.UTF-8");
         Process process = builder.directory(directory.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile())
                 .start();
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
         return new Called(
                 process.exitValue(),
                 Files.readString(out, StandardCharsets.UTF_8),

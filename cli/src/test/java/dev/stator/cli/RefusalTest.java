@@ -2,6 +2,7 @@ package dev.stator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,7 +34,8 @@ class RefusalTest {
         Files.writeString(
                 data.resolve("cluster.json"),
                 "{\"name\":\"cart\",\"ca\":\"ca.crt\",\"nodes\":[{\"name\":\"cart-std-0\",\"pid\":null,"
-                        + "\"url\":\"https://127.0.0.1:1\",\"admin\":\"http://127.0.0.1:2\",\"data\":\"data\"}]}");
+                        + "\"url\":\"https://127.0.0.1:" + TestPorts.free()
+                        + "\",\"admin\":\"http://127.0.0.1:" + TestPorts.free() + "\",\"data\":\"data\"}]}");
         Files.writeString(data.resolve("store.json"), """
                 {"apiVersion":"stator.dev/v1alpha1","kind":"KeyValueStore","metadata":{"name":"cart"},
                  "spec":{"nodePools":[{"name":"std","replicas":3}]}}

@@ -179,11 +179,10 @@ class StatusAndRingTest {
 
     @Test
     void missingRingIsAnError() {
-        store.answers(503, "application/problem+json", "{\"detail\":\"the node has no ring yet\"}");
+        store.discouragesRetries()
+                .answers(503, "application/problem+json", "{\"detail\":\"the node has no ring yet\"}");
 
-        Called.with(store.called("ring", "--timeout", "2s"))
-                .isError(Main.FAILED)
-                .says("the node has no ring yet");
+        Called.with(store.called("ring")).isError(Main.FAILED).says("the node has no ring yet");
     }
 
     @ParameterizedTest

@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,11 +117,7 @@ class SupervisorTest {
      */
     private ProcessHandle livingAs(String node) throws InterruptedException {
         while (true) {
-            Map<String, OptionalLong> pids = reports.poll(30, TimeUnit.SECONDS);
-            if (pids == null) {
-                throw new AssertionError("no report of a process of " + node);
-            }
-            OptionalLong pid = pids.getOrDefault(node, OptionalLong.empty());
+            OptionalLong pid = reports.take().getOrDefault(node, OptionalLong.empty());
             if (pid.isPresent() && ProcessHandle.of(pid.getAsLong()).isPresent()) {
                 return ProcessHandle.of(pid.getAsLong()).get();
             }

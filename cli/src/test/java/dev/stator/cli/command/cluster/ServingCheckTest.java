@@ -32,7 +32,7 @@ class ServingCheckTest {
 
     @Test
     void storeWithFailedFirstReadsIsAskedAgain() throws Exception {
-        store.failsFirst(3).answers(200, "text/plain", "milk");
+        store.discouragesRetries().failsFirst(3).answers(200, "text/plain", "milk");
 
         ServingCheck.require(cluster, Duration.ofMinutes(1));
 
@@ -41,7 +41,7 @@ class ServingCheckTest {
 
     @Test
     void storeThatServesNothingIsReportedWithTheReason() {
-        store.answers(500, "text/plain", "broken");
+        store.discouragesRetries().answers(500, "text/plain", "broken");
 
         assertThatThrownBy(() -> ServingCheck.require(cluster, Duration.ZERO))
                 .isInstanceOf(Failure.class)
