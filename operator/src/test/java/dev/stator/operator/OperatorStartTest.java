@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,6 +48,7 @@ class OperatorStartTest {
     }
 
     @Test
+    @Tag("ci")
     void missingNamespaceDoesNotStopTheOthers() throws Exception {
         cluster.answer("/api/v1/namespaces/gone/", 403);
         cluster.answer("/apis/apps/v1/namespaces/gone/", 403);

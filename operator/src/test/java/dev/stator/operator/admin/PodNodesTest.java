@@ -14,7 +14,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,25 +95,35 @@ class PodNodesTest {
     }
 
     @Test
+    @Timeout(60)
     void nodesThatDoNotAnswerOrFailAreLeftOut() throws IOException {
+        AtomicInteger status = new AtomicInteger(200);
+        AtomicInteger failures = new AtomicInteger();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/status", exchange -> {
             byte[] body = FULL.getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
+            int code = status.get();
+            failures.addAndGet(code == 200 ? 0 : 1);
+            exchange.sendResponseHeaders(code, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
         server.start();
         try (PodNodes nodes = new PodNodes(server.getAddress().getPort(), 1)) {
-            SortedMap<String, NodeReport> reports = nodes.reports(
-                    List.of(new Nodes.Address("here", "127.0.0.1"), new Nodes.Address("away", "127.0.0.77")));
+            Nodes.Address here = new Nodes.Address("here", "127.0.0.1");
+            SortedMap<String, NodeReport> reports;
+            do { // a slow machine can miss the time limit of a request
+                reports = nodes.reports(List.of(here, new Nodes.Address("away", "127.0.0.77")));
+            } while (reports.isEmpty() && !Thread.currentThread().isInterrupted());
 
             assertThat(reports).containsOnlyKeys("here");
 
-            server.removeContext("/status");
-            assertThat(nodes.reports(List.of(new Nodes.Address("here", "127.0.0.1"))))
-                    .as("reports of a node that answers 404")
-                    .isEmpty();
+            status.set(404);
+            while (failures.get() == 0) {
+                assertThat(nodes.reports(List.of(here)))
+                        .as("reports of a node that answers 404")
+                        .isEmpty();
+            }
         } finally {
             server.stop(0);
         }

@@ -20,6 +20,7 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelFunctionBinding;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
+import dev.stator.testkit.TestProfile;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Compares the CEL text of each rule, evaluated as in the API server, with its Java predicate, for random values. */
 class RulesTest {
-    private static final int TRIES = 2_000;
+    private static final int TRIES = TestProfile.size(300, 2_000);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 

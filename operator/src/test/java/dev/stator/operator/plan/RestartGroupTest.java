@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,7 @@ class RestartGroupTest {
     }
 
     @Test
+    @Tag("ci")
     void thousandNodesWithoutZonesNeedThirtyOneSteps() {
         assertThat(steps(ring(MANY, node -> "host-" + node, placements(false)))).isEqualTo(31);
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,7 @@ class RestartTest {
 
     @ParameterizedTest
     @ValueSource(ints = {429, 403, 500})
+    @Tag("ci")
     void refusedEvictionOfAGroupLetsHostsDrainAgain(int code) {
         FakeOperator operator = replaceTheFirstOfTwentyPods();
         cluster.answer("/api/v1/namespaces/shop/pods/cart-std-18/eviction", code);

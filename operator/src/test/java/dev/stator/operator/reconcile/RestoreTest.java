@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code spec.restoreFrom} fills a new store once, and Ready waits for it. */
@@ -140,6 +141,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("ci")
     void operatorThatIsKilledBeforeAnyOfItsFirstWritesStillRestores() {
         cluster.apply(RESTORED);
         FakeCluster.Moment start = cluster.moment();

@@ -9,6 +9,7 @@ import dev.stator.operator.fake.FakeCluster;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A running store gets another size, other weights, other pools, or another disk. */
@@ -79,6 +80,7 @@ class RingChangeTest {
 
     /** FAILURES 70. */
     @Test
+    @Tag("ci")
     void nextOperatorLetsNodesLeaveAfterAKill() {
         cluster.applyAndRest(FIVE);
         FakeCluster.Moment five = cluster.moment();
