@@ -17,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void rerunCopiesARangeAgainWhosePartWasLost() throws IOException {
         scene.backup("--name", "one", "--share", "0/2");
         Files.delete(scene.parts("one").get(0));
@@ -128,6 +130,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void lastShareCopiesTheRangesOfOneThatNeverRuns() throws Exception {
         List<String> said = run(new Backup.Order(
                 Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2)), false));
@@ -138,6 +141,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void storeOfAnOlderReleaseIsReadInOneRange() {
         scene.keys.refuseLists(query -> query.matches(".*(segment|allReplicas).*"), "unknown query parameter");
 
@@ -165,6 +169,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void backupWithoutWNodesWarnsAndDeletesNothing() throws IOException {
         String ring =
                 "{\"w\":%d,\"members\":[{\"name\":\"a\",\"reachable\":true},{\"name\":\"b\",\"reachable\":false}]}";
@@ -178,6 +183,7 @@ class BackupCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void keepDeletesNothingThroughASymbolicLink() throws IOException {
         scene.backup("--name", "one");
         Path moved = Files.move(scene.place.resolve("one"), directory.resolve("one"));

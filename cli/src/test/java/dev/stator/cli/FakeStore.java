@@ -98,7 +98,7 @@ public final class FakeStore implements AutoCloseable {
                 Duration.ofDays(1),
                 Instant.now());
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
+            KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, new char[0]);
             store.setKeyEntry("server", server.key(), new char[0], new Certificate[] {server.certificate()});
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class MistakenDeleteTest {
     }
 
     @Test
+    @Tag("ci")
     void unfinishedRestoreHoldsUpNoOtherStoreAndExpires() throws IOException {
         scene.backup("--name", "good");
         scene.emptyStore().refuse("key/3");
@@ -96,6 +98,7 @@ class MistakenDeleteTest {
     }
 
     @Test
+    @Tag("ci")
     void warningOfOneShareStaysWithTheBackup() throws IOException {
         String ring = "{\"w\":1,\"members\":[{\"name\":\"a\",\"reachable\":%s}]}";
         scene.backup("--name", "sound");
@@ -116,6 +119,7 @@ class MistakenDeleteTest {
     }
 
     @Test
+    @Tag("ci")
     void siblingThatTheApplicationHasDiscardedStaysAway() {
         scene.keys.with("key/1", "discarded");
         scene.backup();
@@ -129,6 +133,7 @@ class MistakenDeleteTest {
     }
 
     @Test
+    @Tag("ci")
     void restoreThatStoppedBetweenSiblingsWritesTheRest() {
         scene.keys.with("key/1", "second").with("key/1", "third");
         scene.backup();
@@ -155,6 +160,7 @@ class MistakenDeleteTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0/1", "1/2"})
+    @Tag("ci")
     void continuedBackupCopiesARangeWithAFlippedBitAgain(String share) throws IOException {
         scene.backup("--name", "one", "--share", "0/2");
         Path part = scene.parts("one").get(0);

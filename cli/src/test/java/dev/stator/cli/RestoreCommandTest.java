@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void backupsOfSeveralStoresAreNotTakenForEachOther() {
         scene.backup("--name", "of-cart");
         scene.emptyStore();
@@ -64,6 +66,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void emptyBackupOfAStoreThatWasCreatedAnewIsRestoredOnlyByItsName() {
         scene.backup("--name", "full");
         scene.store.servedBy(new MemoryKeys().as("cart", "anew"));
@@ -136,6 +139,7 @@ class RestoreCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"missing", "truncated"})
+    @Tag("ci")
     void backupWithoutAWholePartIsRefusedBeforeAnyWrite(String fault) throws IOException {
         scene.backup("--name", "older");
         scene.backup("--name", "one");
@@ -181,6 +185,7 @@ class RestoreCommandTest {
             "format" : 1      | "format" : 2   | it has format 2
             part-00           | ../../part-00  | is not the name of a part
             """)
+    @Tag("ci")
     void damagedManifestIsNamedAndNotPassedOver(String pattern, String replacement, String reason) throws IOException {
         scene.backup("--name", "older");
         scene.backup("--name", "one");

@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class SharedDestinationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"read archived/.*", "list archived"})
+    @Tag("ci")
     void oldUnreadableBackupStopsNothing(String refused) throws Exception {
         scene.backup("--name", "archived");
         scene.backup("--name", "old");
@@ -79,6 +81,7 @@ class SharedDestinationTest {
         "other-20990101T000000Z, list other.*,               false",
         "@eaDir,                 list @eaDir,                false"
     })
+    @Tag("ci")
     void onlyWhatMayBeTheNewestBackupStopsARestore(String folder, String refused, boolean stops) throws Exception {
         scene.backup("--name", "one");
         scene.backup("--name", "newest");
@@ -93,6 +96,7 @@ class SharedDestinationTest {
     }
 
     @Test
+    @Tag("ci")
     void keepGoesOnAfterABackupThatItMayNotDelete() throws Exception {
         List.of("first", "locked", "third").forEach(name -> scene.backup("--name", name));
 
@@ -117,6 +121,7 @@ class SharedDestinationTest {
     }
 
     @Test
+    @Tag("ci")
     void backupThatTheLastReleaseHasBegunIsContinued() throws IOException {
         scene.backup("--name", "one", "--share", "0/2");
         for (Path file : scene.files("one", ".json")) {

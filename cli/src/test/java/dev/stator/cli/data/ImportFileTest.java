@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -322,6 +323,7 @@ class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
     void aValueOfTheLargestSizeIsRead() throws IOException {
         byte[] value = new byte[16 << 20];
         String line = "{\"key\":\"a\",\"versions\":[{\"value\":\""
