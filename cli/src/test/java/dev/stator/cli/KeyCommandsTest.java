@@ -271,7 +271,7 @@ class KeyCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0s", "999ms", "3651d"})
+    @ValueSource(strings = {"0s", "999ms", "3651d", "9999999999s"})
     void lifetimeBeyondTheLimitsIsWrongUsage(String typed) {
         Called.with(store.called("put", "session", "x", "--ttl", typed))
                 .isError(Main.MISUSED)
@@ -281,7 +281,7 @@ class KeyCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "h", "1.5h", "-1h", "1w", "", "9999999999s"})
+    @ValueSource(strings = {"1", "h", "1.5h", "-1h", "1w", ""})
     void malformedLifetimeIsWrongUsage(String typed) {
         Called.with(store.called("put", "session", "x", "--ttl", typed))
                 .isError(Main.MISUSED)

@@ -1,6 +1,7 @@
 package dev.stator.cli.backup;
 
 import dev.stator.cli.data.PrintableText;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -174,7 +175,7 @@ public final class Backup {
             }
         }
         messages.say("the backup " + folder.name() + " is complete: "
-                + CountText.of(manifest.get().contents()));
+                + manifest.get().contents().text());
         return share.isLast();
     }
 

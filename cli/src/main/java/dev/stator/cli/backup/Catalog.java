@@ -1,6 +1,7 @@
 package dev.stator.cli.backup;
 
 import dev.stator.cli.data.PrintableText;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.stator.cli.backup;
 import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.ProgressLine;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.stator.cli.data.ExportFile;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.data.ProgressLine;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Comparator;
@@ -109,7 +110,8 @@ public final class Restore {
         Header header = manifest.backup();
         return PrintableText.all(
                         (folder.name().isEmpty() ? header.name() : folder.name()) + " of the store " + header.store())
-                + ", begun at " + CountText.time(header.began()) + ": " + CountText.of(manifest.contents());
+                + ", begun at " + CountText.time(header.began()) + ": "
+                + manifest.contents().text();
     }
 
     /** Returns how many of the keys that were read have the prefix. */

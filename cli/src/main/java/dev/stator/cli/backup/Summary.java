@@ -1,5 +1,6 @@
 package dev.stator.cli.backup;
 
+import dev.stator.ring.text.CountText;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,12 @@ public record Summary(
         List<String> warnings,
         List<RestoreMarker> restores) {
     /** The counts of a manifest. */
-    public record Contents(Instant ended, long keys, long bytes, int parts) {}
+    public record Contents(Instant ended, long keys, long bytes, int parts) {
+        String text() {
+            return CountText.of(keys, "key") + ", " + CountText.bytesWithDecimal(bytes) + " in "
+                    + CountText.of(parts, "part");
+        }
+    }
 
     public enum State {
         /** It has its manifest, and each part with its length. Only a restore compares checksums. */

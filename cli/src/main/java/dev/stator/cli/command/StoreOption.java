@@ -8,6 +8,7 @@ import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.Patience;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.text.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.stator.cli.command;
 
+import dev.stator.ring.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ public final class UnknownWord {
     }
 
     private static String meant(String word, List<String> names) {
-        Optional<String> nearest = Nearest.to(word, names);
+        Optional<String> nearest = Spelling.nearest(word, names);
         return nearest.isEmpty() ? "" : "; did you mean '" + nearest.get() + "'?";
     }
 }

@@ -2,6 +2,7 @@ package dev.stator.cli.data;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.Times;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;

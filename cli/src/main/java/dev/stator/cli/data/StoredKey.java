@@ -3,6 +3,7 @@ package dev.stator.cli.data;
 import dev.stator.client.Context;
 import dev.stator.client.ReadResult;
 import dev.stator.client.Sibling;
+import dev.stator.ring.text.Times;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

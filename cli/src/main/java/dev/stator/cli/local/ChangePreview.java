@@ -8,6 +8,7 @@ import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.plan.PlanRequest;
+import dev.stator.ring.text.CountText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +72,7 @@ record ChangePreview(List<String> joining, List<String> leaving, int moves, int 
                         ? "no data moves"
                         : String.format(
                                 "%,d of %,d replicas move, about %s",
-                                moves, replicas, ByteCount.text(replicaBytes * moves)));
+                                moves, replicas, CountText.bytes(replicaBytes * moves)));
         return String.join("; ", parts);
     }
 }

@@ -13,6 +13,7 @@ import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Network;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.RecentLatency;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
@@ -59,7 +60,7 @@ final class OperationContext {
     final TombstoneHorizon horizon;
     final Calls calls;
     final BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica;
-    final RecentLatency latency = new RecentLatency(95, 5_000_000);
+    final RecentLatency latency = new RecentLatency(95, 256).assuming(5_000_000);
     final AdmissionLimit limit;
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
@@ -282,6 +283,6 @@ final class OperationContext {
 
     /** How long to wait for a replica before another one is asked. */
     long hedgeMillis() {
-        return latency.millis(5, 200);
+        return Math.max(5, Math.min(200, latency.nanos().orElseThrow() / 1_000_000 + 1));
     }
 }

@@ -4,9 +4,9 @@ import dev.stator.node.http.key.Checksums;
 import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Incoming;
 import dev.stator.node.http.message.Refused;
+import dev.stator.ring.text.Spelling;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -97,22 +97,7 @@ final class UnusedInput {
     /** Was a header of writes meant? Other names may be those of a gateway or an application. */
     private static boolean isMisspelt(String name) {
         String word = name.replaceAll("^(x-)?stator|[^a-z]", "");
-        return STEMS_OF_WRITES.stream().anyMatch(stem -> word.startsWith(stem) || isTypoOf(word, stem));
-    }
-
-    /** One letter is wrong, missing or added, or two adjacent ones are swapped. */
-    private static boolean isTypoOf(String word, String right) {
-        int at = Arrays.mismatch(word.toCharArray(), right.toCharArray());
-        String typed = word.substring(at);
-        String meant = right.substring(at);
-        return after(1, typed).equals(after(1, meant))
-                || after(1, typed).equals(meant)
-                || typed.equals(after(1, meant))
-                || meant.length() > 1 && typed.equals("" + meant.charAt(1) + meant.charAt(0) + after(2, meant));
-    }
-
-    private static String after(int letters, String word) {
-        return word.substring(Math.min(letters, word.length()));
+        return STEMS_OF_WRITES.stream().anyMatch(stem -> word.startsWith(stem) || Spelling.isTypoOf(word, stem));
     }
 
     private static boolean onlyOnReads(HttpMethod method, String refusal) throws Refused {

@@ -21,7 +21,7 @@ public final class BackgroundPace {
 
     private final Timers timers;
     private final BackgroundBudget budget;
-    private final UsualLatency usual = new UsualLatency();
+    private final RecentLatency usual = new RecentLatency(99, 4_096);
     private long slowNanos;
     private boolean isQuiet = true;
     private OptionalLong reportedAt = OptionalLong.empty();
@@ -53,7 +53,7 @@ public final class BackgroundPace {
         slow = 0;
         isQuiet = budget.isQuiet();
         long target = budget.targetNanos();
-        long p99 = usual.p99Nanos().orElse(target);
+        long p99 = usual.nanos().orElse(target);
         slowNanos = Math.min(target, p99 + Math.max(SLACK_NANOS_MIN, (long) (p99 * (target / DOUBLING_TARGET_NANOS))));
     }
 

@@ -2,12 +2,12 @@ package dev.stator.cli.command.bulk;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.stator.cli.backup.CountText;
 import dev.stator.cli.backup.Header;
 import dev.stator.cli.backup.Summary;
 import dev.stator.cli.command.Table;
 import dev.stator.cli.command.Terminal;
 import dev.stator.cli.data.PrintableText;
+import dev.stator.ring.text.CountText;
 import java.util.List;
 import java.util.Locale;
 
@@ -39,7 +39,7 @@ final class BackupList {
                                 .map(all -> String.format(Locale.ROOT, "%,d", all.keys()))
                                 .orElse("-"),
                         backup.contents()
-                                .map(all -> CountText.bytes(all.bytes()))
+                                .map(all -> CountText.bytesWithDecimal(all.bytes()))
                                 .orElse("-"),
                         state(backup) + remark(backup));
             }

@@ -11,6 +11,7 @@ import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.LocalPaths;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public final class ExportCommand extends Subcommand {
                 pages.requireComplete(); // the file must not replace a whole export
                 long count = write(pages, target.get());
                 terminal().endProgress();
-                terminal().out().println(Keys.counted(count) + " in " + target.get());
+                terminal().out().println(CountText.of(count, "key") + " in " + target.get());
             }
             return 0;
         }

@@ -1,9 +1,9 @@
 package dev.stator.cli.command.bulk;
 
 import dev.stator.cli.command.Terminal;
-import dev.stator.cli.command.key.Keys;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.local.Failure;
+import dev.stator.ring.text.CountText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +14,7 @@ final class ImportSummary {
 
     static void print(BatchReport report, Terminal terminal) {
         List<String> parts = new ArrayList<>();
-        parts.add(Keys.counted(report.written()) + " written");
+        parts.add(CountText.of(report.written(), "key") + " written");
         add(parts, report.same(), "unchanged");
         add(parts, report.kept(), "kept, since the store has newer values (--replace replaces them)");
         add(parts, report.expired(), "expired");
@@ -33,7 +33,7 @@ final class ImportSummary {
         requireNotStopped(report, terminal, "; start the import again to continue");
         if (report.failed() > 0) {
             String which = report.failed() == 1 ? ": " + report.mistakes().get(0) : "";
-            throw new Failure(Keys.counted(report.failed()) + " of " + file + " failed" + which);
+            throw new Failure(CountText.of(report.failed(), "key") + " of " + file + " failed" + which);
         }
     }
 
@@ -41,7 +41,7 @@ final class ImportSummary {
     static void requireRestored(BatchReport report, Terminal terminal) throws Failure {
         requireNotStopped(report, terminal, "");
         if (report.failed() > 0) {
-            throw new Failure("the store has refused " + Keys.counted(report.failed()) + ", first "
+            throw new Failure("the store has refused " + CountText.of(report.failed(), "key") + ", first "
                     + report.mistakes().get(0));
         }
     }

@@ -15,9 +15,10 @@ import dev.stator.cli.command.key.Keys;
 import dev.stator.cli.data.BatchReport;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.PrintableText;
-import dev.stator.cli.data.Times;
 import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.text.CountText;
+import dev.stator.ring.text.Times;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -174,7 +175,7 @@ public final class RestoreCommand extends Subcommand {
         messages.say("verifying " + restore.description());
         restore.verify();
         restore.requireWhole();
-        messages.say(Keys.counted(restore.keysWanted()) + (prefix.isEmpty() ? "" : " with that prefix")
+        messages.say(CountText.of(restore.keysWanted(), "key") + (prefix.isEmpty() ? "" : " with that prefix")
                 + " read; all checksums and counts are right");
     }
 
@@ -212,7 +213,7 @@ public final class RestoreCommand extends Subcommand {
         }
         if (!target.keepsSiblings() && restore.keysWithSiblings() > 0) {
             messages.warn("the store has LastWriteWins, so it keeps only the newest sibling of "
-                    + Keys.counted(restore.keysWithSiblings()));
+                    + CountText.of(restore.keysWithSiblings(), "key"));
         }
     }
 

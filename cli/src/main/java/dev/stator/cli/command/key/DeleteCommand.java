@@ -10,6 +10,7 @@ import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.CountText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -91,16 +92,17 @@ public final class DeleteCommand extends Subcommand {
         long count = work.count();
         terminal().endProgress();
         if (count > 0 && !isConfirmed) {
-            confirm(Keys.counted(count) + " begin" + (count == 1 ? "s" : "") + " with " + PrintableText.quoted(wanted));
+            confirm(CountText.of(count, "key") + " begin" + (count == 1 ? "s" : "") + " with "
+                    + PrintableText.quoted(wanted));
         }
         BatchReport report = work.run(count);
         terminal().endProgress();
-        terminal().out().println(Keys.counted(report.deleted()) + " deleted");
+        terminal().out().println(CountText.of(report.deleted(), "key") + " deleted");
         if (report.stop().isPresent()) {
             throw new Failure("stopped at " + report.stop().get() + "; start the deletion again to continue");
         }
         if (report.failed() > 0) {
-            throw new Failure(Keys.counted(report.failed()) + " failed, the first: "
+            throw new Failure(CountText.of(report.failed(), "key") + " failed, the first: "
                     + report.mistakes().get(0));
         }
         if (work.incomplete().isPresent()) {

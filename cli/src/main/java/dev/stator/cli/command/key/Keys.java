@@ -2,7 +2,6 @@ package dev.stator.cli.command.key;
 
 import dev.stator.cli.command.UsageException;
 import dev.stator.ring.Key;
-import java.util.Locale;
 
 /**
  * Turns the text of keys and values into bytes of UTF-8. Java replaces bytes that it cannot decode by U+FFFD; such text
@@ -26,10 +25,5 @@ public final class Keys {
         if (text.indexOf(UNREADABLE) >= 0) {
             throw new UsageException(what + " is not text in UTF-8, or the locale does not use UTF-8");
         }
-    }
-
-    /** Returns a number of keys in words: "1 key" or "2,000 keys". */
-    public static String counted(long count) {
-        return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? "key" : "keys");
     }
 }

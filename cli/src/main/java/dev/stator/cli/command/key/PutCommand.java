@@ -1,6 +1,5 @@
 package dev.stator.cli.command.key;
 
-import dev.stator.cli.command.Durations;
 import dev.stator.cli.command.StoreOption;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.UnknownWord;
@@ -9,6 +8,7 @@ import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.Durations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

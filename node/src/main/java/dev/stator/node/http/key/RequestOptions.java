@@ -7,13 +7,15 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.Durations;
+import dev.stator.ring.text.Times;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +25,11 @@ public final class RequestOptions {
     static final int TIMEOUT_MAX_MILLIS = 10_000;
     private static final int WRITE_ID_MAX = 64;
 
-    private static final long DAY_MILLIS = 86_400_000;
     private static final long TTL_MIN_MILLIS = 1_000;
-    private static final long TTL_MAX_MILLIS = 3_650 * DAY_MILLIS;
+    private static final long TTL_MAX_MILLIS = Duration.ofDays(3_650).toMillis();
 
-    private static final Pattern TIMEOUT = Pattern.compile("(\\d+)(ms|s)");
-    private static final Pattern TTL = Pattern.compile("(\\d+)(ms|s|m|h|d)");
+    private static final Pattern EPOCH_MILLIS = Pattern.compile("\\d{13}");
+    private static final Pattern EPOCH_SECONDS = Pattern.compile("\\d{10}(\\.\\d+)?");
 
     private RequestOptions() {}
 
@@ -51,11 +52,10 @@ public final class RequestOptions {
         if (text == null) {
             return TIMEOUT_DEFAULT_MILLIS;
         }
-        Matcher duration = TIMEOUT.matcher(text.strip());
-        if (!duration.matches()) {
-            throw Refused.badRequest("Stator-Timeout must be like 500ms or 2s, not '" + text + "'");
-        }
-        long millis = millis(duration);
+        long millis = Durations.parse(text.strip())
+                .filter(any -> text.strip().endsWith("s"))
+                .orElseThrow(() -> Refused.badRequest("Stator-Timeout must be like 500ms or 2s, not '" + text + "'"))
+                .toMillis();
         if (millis == 0) {
             throw Refused.badRequest("Stator-Timeout must be more than 0");
         }
@@ -68,11 +68,10 @@ public final class RequestOptions {
         if (text == null) {
             return 0;
         }
-        Matcher duration = TTL.matcher(text.strip());
-        if (!duration.matches()) {
-            throw Refused.badRequest("Stator-Ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'");
-        }
-        long millis = millis(duration);
+        long millis = Durations.parse(text.strip())
+                .orElseThrow(
+                        () -> Refused.badRequest("Stator-Ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'"))
+                .toMillis();
         if (millis < TTL_MIN_MILLIS || millis > TTL_MAX_MILLIS) {
             throw Refused.badRequest("Stator-Ttl must be from 1s to 3650d (ten years), not '" + text + "'");
         }
@@ -85,7 +84,7 @@ public final class RequestOptions {
         if (text == null) {
             return OptionalLong.empty();
         }
-        long deadline = TimeText.parse("Stator-Deadline", text.strip());
+        long deadline = epochMillis("Stator-Deadline", text.strip());
         long now = System.currentTimeMillis();
         if (deadline <= now) {
             throw new Refused(KeyResource.late("Stator-Deadline has passed: " + byTheClock(deadline, now)));
@@ -99,7 +98,7 @@ public final class RequestOptions {
         if (text == null || headers.contains(Headers.TTL)) {
             return OptionalLong.empty();
         }
-        long expires = TimeText.parse("Stator-Expires", text.strip());
+        long expires = epochMillis("Stator-Expires", text.strip());
         if (expires <= now || expires - now > TTL_MAX_MILLIS) {
             throw Refused.badRequest("Stator-Expires must be within the next 3650 days: " + byTheClock(expires, now));
         }
@@ -110,16 +109,18 @@ public final class RequestOptions {
         return "it names " + Instant.ofEpochMilli(given) + ", and the node's clock shows " + Instant.ofEpochMilli(now);
     }
 
-    private static long millis(Matcher duration) {
-        long unitMillis =
-                switch (duration.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    case "h" -> 3_600_000;
-                    default -> DAY_MILLIS;
-                };
-        return (long) (Double.parseDouble(duration.group(1)) * unitMillis);
+    /** Parses a time, which may also be seconds or milliseconds since 1970. */
+    static long epochMillis(String header, String text) throws Refused {
+        if (EPOCH_MILLIS.matcher(text).matches()) {
+            return Long.parseLong(text);
+        } else if (EPOCH_SECONDS.matcher(text).matches()) {
+            return Math.round(Double.parseDouble(text) * 1000);
+        }
+        return Times.parse(text)
+                .orElseThrow(() -> Refused.badRequest(header
+                        + " must be a time with its zone, like 2030-03-04T10:00:00Z or "
+                        + "Mon, 04 Mar 2030 10:00:00 GMT, or seconds or milliseconds since 1970, not '" + text + "'"))
+                .toEpochMilli();
     }
 
     static Optional<CausalContext> context(HttpHeaders headers, ContextToken tokens, Key key) throws Refused {

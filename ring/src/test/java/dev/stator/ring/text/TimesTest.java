@@ -1,4 +1,4 @@
-package dev.stator.cli.data;
+package dev.stator.ring.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +16,12 @@ class TimesTest {
                 "2030-03-04T04:30:00,000-05:30",
                 "2030-03-04 11:00:00 +0100 CET",
                 "2030-03-04 10:00:00.000000 UTC",
+                "2030-03-04t10:00:00.000000z",
+                "2030-03-04 10:00:00 UTC",
+                "2030-03-04T11:00:00,000+01:00",
+                "2030-03-04 15:30:00 +0530 IST",
+                "Mon, 04 Mar 2030 05:00:00 -0500",
+                "Mon, 04 Mar 2030 10:00:00 utc",
                 "Mon, 04 Mar 2030 10:00:00 GMT"
             })
     void aTimeHasSeveralForms(String text) {

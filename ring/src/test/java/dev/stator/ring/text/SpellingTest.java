@@ -1,4 +1,4 @@
-package dev.stator.cli.command;
+package dev.stator.ring.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NearestTest {
+class SpellingTest {
     private static final List<String> COMMANDS =
             List.of("up", "down", "stop", "start", "status", "get", "put", "delete");
 
@@ -21,12 +21,18 @@ class NearestTest {
         "del, delete"
     })
     void misspeltWordHasANearestName(String word, String meant) {
-        assertThat(Nearest.to(word, COMMANDS)).contains(meant);
+        assertThat(Spelling.nearest(word, COMMANDS)).contains(meant);
     }
 
     @ParameterizedTest
     @CsvSource({"x", "rm", "nonsense", "''"})
     void unrelatedWordHasNoNearestName(String word) {
-        assertThat(Nearest.to(word, COMMANDS)).isEmpty();
+        assertThat(Spelling.nearest(word, COMMANDS)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retyr, true", "retr, true", "retrry, true", "petry, true", "rtyr, false", "retries, false"})
+    void typoIsOneError(String word, boolean isTypo) {
+        assertThat(Spelling.isTypoOf(word, "retry")).isEqualTo(isTypo);
     }
 }

@@ -1,18 +1,18 @@
-package dev.stator.cli.command;
+package dev.stator.ring.text;
 
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the name that is nearest to a misspelt word. Pure. */
-final class Nearest {
-    private Nearest() {}
+/** Compares misspelt words with the names that may be meant. Pure. */
+public final class Spelling {
+    private Spelling() {}
 
     /**
      * Returns the only name that begins with the word, else the one with the fewest typing errors. Empty where every
      * name differs too much.
      */
-    static Optional<String> to(String word, Collection<String> names) {
+    public static Optional<String> nearest(String word, Collection<String> names) {
         List<String> longer = names.stream()
                 .filter(name -> !word.isEmpty() && name.startsWith(word))
                 .toList();
@@ -29,6 +29,11 @@ final class Nearest {
             }
         }
         return nearest;
+    }
+
+    /** Returns whether a word differs from a name by at most one typing error. */
+    public static boolean isTypoOf(String word, String name) {
+        return word.length() <= name.length() + 1 && slips(word, name) <= 1;
     }
 
     /** Counts the letters that are missing, added, wrong or swapped with their neighbour (optimal string alignment). */

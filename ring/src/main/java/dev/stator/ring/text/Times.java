@@ -1,4 +1,4 @@
-package dev.stator.cli.data;
+package dev.stator.ring.text;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -16,12 +16,13 @@ public final class Times {
     private Times() {}
 
     public static Optional<Instant> parse(String text) {
-        Matcher time = NUMERIC.matcher(text.strip().toUpperCase(Locale.ROOT));
+        String upper = text.strip().toUpperCase(Locale.ROOT);
+        Matcher time = NUMERIC.matcher(upper);
         try {
             return Optional.of(
                     time.matches()
                             ? Instant.parse(rfc3339(time))
-                            : DateTimeFormatter.RFC_1123_DATE_TIME.parse(text.strip(), Instant::from));
+                            : DateTimeFormatter.RFC_1123_DATE_TIME.parse(upper.replace("UTC", "GMT"), Instant::from));
         } catch (DateTimeException e) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package dev.stator.cli.command;
+package dev.stator.ring.text;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Parses durations as users type them: a whole number and its unit, such as {@code 500ms} or {@code 12h}. */
 public final class Durations {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+    private static final Pattern FORM = Pattern.compile("([0-9]+)(ms|s|m|h|d)");
 
     private Durations() {}
 
@@ -16,14 +16,14 @@ public final class Durations {
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        long number = Long.parseLong(matcher.group(1));
-        return Optional.of(
+        long unitMillis =
                 switch (matcher.group(2)) {
-                    case "ms" -> Duration.ofMillis(number);
-                    case "s" -> Duration.ofSeconds(number);
-                    case "m" -> Duration.ofMinutes(number);
-                    case "h" -> Duration.ofHours(number);
-                    default -> Duration.ofDays(number);
-                });
+                    case "ms" -> 1;
+                    case "s" -> 1_000;
+                    case "m" -> 60_000;
+                    case "h" -> 3_600_000;
+                    default -> 86_400_000;
+                };
+        return Optional.of(Duration.ofMillis((long) (Double.parseDouble(matcher.group(1)) * unitMillis))); // saturates
     }
 }
