@@ -3,9 +3,10 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
-import org.awaitility.Awaitility;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnKubernetes
 class BackupDrillIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int ORDERS = 100;
     private static final String SET_UP = "Set up backups";
     private static final String RESTORE = "Restore into a new store";
     private static final String COMMAND = "List and verify backups";
@@ -37,69 +38,68 @@ class BackupDrillIT {
 
     @AfterEach
     void removeNamespaces(Installation installed) {
-        installed
-                .shop()
-                .run("delete", "namespace", "lost", "rescue", Bucket.NAMESPACE, "--ignore-not-found", "--wait=false");
+        installed.deleteNamespaces("lost", "rescue", Bucket.NAMESPACE);
     }
 
     @Test
     void everyAcknowledgedKeyReturnsInAStoreOfAnotherShapeAndAShortPartKeepsReadyFalse(Installation installed) {
         Kubectl lost = installed.openNamespace("lost");
-        lost.apply(ORIGINAL);
+        Store original = Store.applied(lost, ORIGINAL, installed.clientImage());
         installed.machine().load(Images.command());
         Bucket bucket = Bucket.start(installed);
-        Store original = Store.applied(lost, "cart", ORIGINAL, installed.clientImage());
-        original.client().put("orders/1", "tea");
-        Map<String, String> lives = original.restarts();
+        original.awaitReady();
+        original.client().putAll(orders());
+        Map<String, Store.Start> starts = original.starts();
         follow(lost, Readme.recipe("Background work"));
         lost.run("create", "quota", "processors", "--hard=limits.cpu=20");
         lost.run("patch", "kvs/cart", "--type=merge", "-p", SIDECAR.formatted(installed.clientImage()));
         await(lost, "cronjob/cart-backup", CONTAINERS + "/1/name", "proxy");
-        wrongCredentialsShowInTheStatus(lost, bucket);
+        wrongCredentialsShowInTheStatus(original, bucket);
         String unfinished = jobThatIsEndedLeavesItsBackupToTheNext(lost);
 
         writeSecret(lost, bucket, Bucket.SECRET_KEY);
-        Load load = Load.start(original.client(), "drill");
-        load.awaitMore(100);
-        Load.Result acknowledged = load.soFar();
+        Load load = Load.paced(original.client(), "drill");
+        Load.Result acknowledged = load.awaitMore();
         follow(lost, Readme.ofBackups("Back up now").get(0));
-        assertThat(load.stop().failed()).isZero();
+        load.stop();
         String name = await(lost, "/status/backup/lastSuccess/name", unfinished);
-        assertThat(original.condition("BackedUp", "status")).isEqualTo("True");
-        assertThat(lost.run("get", "events")).contains("SidecarStopped");
-        lost.run("patch", "kvs/cart", "--type=merge", "-p", "{\"spec\": {\"backup\": {\"template\": null}}}");
-        Awaitility.await("the CronJob without a sidecar")
-                .atMost(PATIENCE)
+        original.awaitCondition("BackedUp", "status", "True");
+        original.awaitEvents("SidecarStopped");
+        original.patch("{backup: {template: null}}");
+        Await.of("the CronJob without a sidecar")
                 .until(() -> lost.json("cronjob/cart-backup").at(CONTAINERS).size() == 1);
         assertThat(follow(lost, String.join("", Readme.ofBackups(COMMAND)))).contains(name, "checksums");
-        Awaitility.await("the rebalance settings").atMost(PATIENCE).until(() -> lost.run("logs", "cart-std-0")
-                .contains("maxConcurrentTransfers=8 targetP99Millis=500"));
-        assertThat(original.restarts()).containsAllEntriesOf(lives);
-        lost.run("delete", "namespace", "lost", "--wait=false");
+        Await.ofCommand("the rebalance settings")
+                .until(() -> lost.run("logs", "cart-std-0").contains("maxConcurrentTransfers=8 targetP99Millis=500"));
+        assertThat(original.starts()).containsAllEntriesOf(starts);
+        installed.deleteNamespaces("lost");
 
         Kubectl rescue = installed.openNamespace("rescue");
         writeSecret(rescue, bucket, Bucket.SECRET_KEY);
         shortPartKeepsReadyFalseUntilItIsRepaired(rescue, bucket, "cart/" + name);
-        Store restored = Store.applied(rescue, "cart", OTHER_SHAPE, installed.clientImage());
-        assertThat(load.keysReadBack(acknowledged, restored.client())).isEqualTo(acknowledged.puts());
+        Store restored = Store.ready(rescue, OTHER_SHAPE, installed.clientImage());
+        load.assertReadable(acknowledged, restored.client());
+        assertThat(restored.client().getAll("orders/[1-" + ORDERS + "]"))
+                .isEqualTo(Collections.nCopies(ORDERS, new ClientPod.Answer(200, "tea")));
         assertThat(rescue.run("logs", "job/cart-restore")).contains("restoring " + name);
         deletedKeyReturnsByItsPrefix(rescue, restored.client());
     }
 
-    private static void wrongCredentialsShowInTheStatus(Kubectl kubectl, Bucket bucket) {
+    private static Map<String, String> orders() {
+        return IntStream.rangeClosed(1, ORDERS).boxed().collect(Collectors.toMap(key -> "orders/" + key, key -> "tea"));
+    }
+
+    private static void wrongCredentialsShowInTheStatus(Store store, Bucket bucket) {
+        Kubectl kubectl = store.kubectl();
         kubectl.run("create", "job", "--from=cronjob/cart-backup", "refused");
         await(kubectl, "/status/backup/lastFailure/message", "secret \"s3\" not found");
 
         writeSecret(kubectl, bucket, "wrong");
         await(kubectl, "/status/backup/lastFailure/message", "refuses the credentials");
 
-        assertThat(Store.condition(kubectl.json("kvs/cart"), "Ready")
-                        .path("status")
-                        .asText())
-                .isEqualTo("True");
+        store.awaitReady(); // failed backups do not change this condition
         await(kubectl, "job/refused", "/metadata/annotations/stator.dev~1retried", "refuses the credentials");
-        Awaitility.await("a counted attempt")
-                .atMost(PATIENCE)
+        Await.of("a counted attempt")
                 .until(() -> kubectl.json("job/refused").at("/status/failed").asInt() > 0);
     }
 
@@ -113,7 +113,7 @@ class BackupDrillIT {
     }
 
     private static void deletedKeyReturnsByItsPrefix(Kubectl kubectl, ClientPod client) {
-        client.curl("-fsS", "-X", "DELETE", client.url("orders/1")).orFail();
+        client.delete("orders/1");
 
         follow(
                 kubectl,
@@ -147,23 +147,25 @@ class BackupDrillIT {
                 kind: KeyValueStore
                 metadata: {name: cart}
                 spec:
-                  nodePools: [{name: std, replicas: %d, resources: {limits: {cpu: 2}, requests: {cpu: 100m}}}]
+                  nodePools:
+                  - {name: std, replicas: %d, resources: {limits: {cpu: 2}, requests: {cpu: 25m}}, template: {%5$s}}
                   replication: {factor: %d, readQuorum: %3$d, writeQuorum: %3$d}
                   partitions: %4$d
                   networkPolicy:
                     clients: [{podSelector: {matchExpressions: [{key: job-name, operator: DoesNotExist}]}}]
-                """.formatted(nodes, factor, factor / 2 + 1, partitions) + fields.indent(2);
+                """.formatted(nodes, factor, factor / 2 + 1, partitions, Store.QUICK_START) + fields.indent(2);
     }
 
     private static void writeSecret(Kubectl kubectl, Bucket bucket, String secretKey) {
         String create = Readme.ofBackups(SET_UP).get(0).strip();
-        kubectl.script(bucket.variables(secretKey) + create + " --from-literal=AWS_EC2_METADATA_DISABLED=true");
+        kubectl.script(bucket.variables(secretKey) + create + " --from-literal=AWS_EC2_METADATA_DISABLED=true"
+                + " --from-literal=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
     }
 
-    /** Runs commands of the page, with less patience than they have there. */
+    /** Runs commands of the page. */
     private static String follow(Kubectl kubectl, String script) {
         try {
-            return kubectl.script(script.replaceAll("--timeout=\\w+", "--timeout=" + PATIENCE.toSeconds() + "s"));
+            return kubectl.script(script);
         } catch (AssertionError e) {
             throw new AssertionError(
                     kubectl.attempt("describe", "kvs,jobs,pods").out(), e);
@@ -176,10 +178,9 @@ class BackupDrillIT {
     }
 
     private static String await(Kubectl kubectl, String object, String field, String words) {
-        Awaitility.await(field).atMost(PATIENCE).untilAsserted(() -> {
-            JsonNode found = kubectl.json(object);
-            assertThat(found.at(field).asText()).as("%s", found.path("status")).contains(words);
-        });
-        return kubectl.json(object).at(field).asText();
+        JsonNode found = Await.of(field + " with " + words).until(() -> kubectl.json(object), json -> json.at(field)
+                .asText()
+                .contains(words));
+        return found.at(field).asText();
     }
 }

@@ -3,9 +3,7 @@ package dev.stator.e2e.k8s;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** The bucket {@code backups} of a SeaweedFS in a namespace of its own. The pod gets {@code weed} from the PATH. */
 final class Bucket {
@@ -33,7 +31,7 @@ final class Bucket {
                 command: [sh, -ec]
                 args:
                 - |
-                  until [ -x /tmp/weed ]; do sleep 0.2; done
+                  until [ -x /tmp/weed ]; do sleep 1; done
                   exec /tmp/weed server -dir=/tmp -ip=127.0.0.1 -master.telemetry=false -master.peers=none \\
                     -master.volumeSizeLimitMB=64 -volume.max=20 -s3 -s3.ip.bind=0.0.0.0 -s3.port.iceberg=0
                 env:
@@ -53,7 +51,6 @@ final class Bucket {
 
     static Bucket start(Installation installed) {
         Kubectl kubectl = installed.openNamespace(NAMESPACE);
-        kubectl.run("wait", "serviceaccount/default", "--for=create", "--timeout=60s");
         kubectl.apply(SERVER.formatted(installed.clientImage(), SECRET_KEY));
         installed.machine().copy(program());
         kubectl.script("""
@@ -62,8 +59,7 @@ final class Bucket {
                 rm weed
                 """);
         Bucket bucket = new Bucket(kubectl);
-        Awaitility.await("the bucket")
-                .atMost(Duration.ofMinutes(2))
+        Await.ofCommand("the bucket")
                 .untilAsserted(() -> bucket.run("curl -sS http://127.0.0.1:8333/ && curl -fsS -X POST " + FILES));
         return bucket;
     }

@@ -7,10 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The cluster of a kubeconfig, with the {@code kubectl} of this machine. Its nodes must be able to pull the images. */
 final class GivenMachine implements Machine {
-    private static final int SECONDS_MAX = 300;
+    private static final int SECONDS_MAX = 2 * Await.SECONDS_MAX;
 
     private final Path kubeConfig;
     private final Path directory;
@@ -34,6 +35,12 @@ final class GivenMachine implements Machine {
         shell.set("KUBECONFIG", kubeConfig.toString());
         Shell.Result result = shell.run(command, SECONDS_MAX);
         return new Output(result.exit(), result.out(), result.err());
+    }
+
+    @Override
+    public Optional<String> read(String path) {
+        Output output = run(List.of("kubectl", "get", "--raw", path));
+        return output.err().contains("NotFound") ? Optional.empty() : Optional.of(output.orFail());
     }
 
     @Override

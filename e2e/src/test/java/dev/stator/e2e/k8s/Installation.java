@@ -1,27 +1,45 @@
 package dev.stator.e2e.k8s;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster with the operator, installed from the chart as a user would do it. Users' stores are in the namespace
- * {@code shop}, which admits only pods that fit the {@code restricted} Pod Security level.
+ * A cluster with the operator, installed from the chart as a user would do it. Each store has a namespace of
+ * its own, which admits only pods that fit the {@code restricted} Pod Security level.
  */
 final class Installation implements AutoCloseable {
     static final String OPERATOR_NAMESPACE = "stator-system";
+
+    /** The lock of tests that use {@link #cart}. */
+    static final String README_STORE = "the README's store";
+
+    /** The lock of tests that use {@link #smallStore}. */
+    static final String SMALL_STORE = "the small store";
+
+    /** A container without a request gets almost no processor time while others are busy. */
+    static final String DEFAULT_REQUESTS = """
+            apiVersion: v1
+            kind: LimitRange
+            metadata: {name: requests}
+            spec: {limits: [{type: Container, defaultRequest: {cpu: 25m}}]}
+            """;
+
     private static final Path CHART = Path.of("..", "charts", "stator");
     private static final String FIRST_VERSION = "0.1.0-SNAPSHOT";
-    private static final int INSTALL_SECONDS_MAX = 180;
-
-    /** Each look starts a kubectl, which takes processor time from the nodes. */
-    private static final Duration POLL = Duration.ofMillis(700);
+    private static final String SMALL_MANIFEST = """
+            apiVersion: stator.dev/v1alpha1
+            kind: KeyValueStore
+            metadata: {name: cart}
+            spec:
+              partitions: 64
+              nodePools: [{name: std, replicas: 3, %s}]
+            """.formatted(Store.SMALL_PODS);
 
     private static final String LOADED_CLIENT = "docker.io/library/busybox:local";
     private static final String PUBLIC_CLIENT = "curlimages/curl:8.15.0";
@@ -30,6 +48,7 @@ final class Installation implements AutoCloseable {
     private final String clientImage;
     private final Kubectl shop;
     private @Nullable Store cart;
+    private @Nullable Store smallStore;
 
     private Installation(Machine machine, String clientImage) {
         this.machine = machine;
@@ -46,7 +65,6 @@ final class Installation implements AutoCloseable {
      * @param tag the tag that images of the first version get; empty for those of this checkout
      */
     static Installation open(Machine machine, Supplier<List<Path>> builtImages, Path chart, String tag) {
-        Awaitility.setDefaultPollInterval(POLL);
         try {
             List<Path> images = builtImages.get();
             images.forEach(machine::load);
@@ -89,7 +107,7 @@ final class Installation implements AutoCloseable {
                 .createNamespace()
                 .withKubeConfigContents(machine.kubeConfig())
                 .waitReady()
-                .withTimeout(INSTALL_SECONDS_MAX);
+                .withTimeout(Await.SECONDS_MAX);
         Optional.ofNullable(System.getenv("STATOR_E2E_REGISTRY"))
                 .ifPresent(registry -> install.set("image.registry", registry));
         try {
@@ -116,23 +134,35 @@ final class Installation implements AutoCloseable {
 
     /** Creates a namespace for stores, and returns {@code kubectl} in it. */
     Kubectl openNamespace(String name) {
-        shop.apply("""
+        Kubectl kubectl = new Kubectl(machine, name);
+        kubectl.apply("""
                 apiVersion: v1
                 kind: Namespace
                 metadata:
                   name: %s
                   labels: {pod-security.kubernetes.io/enforce: restricted}
-                """.formatted(name));
-        return new Kubectl(machine, name);
+                ---
+                """.formatted(name) + DEFAULT_REQUESTS);
+        kubectl.awaitObject("serviceaccount/default"); // no pod is admitted without it
+        return kubectl;
     }
 
-    /** Returns {@code kubectl} in the users' namespace. */
+    /** Begins to delete namespaces, so that their pods leave the processors to other tests. */
+    void deleteNamespaces(String... names) {
+        shop.script("kubectl delete namespace --ignore-not-found --wait=false " + String.join(" ", names));
+    }
+
+    /** Returns {@code kubectl} in the namespace of the README's store. */
     Kubectl shop() {
         return shop;
     }
 
     Kubectl operator() {
         return new Kubectl(machine, OPERATOR_NAMESPACE);
+    }
+
+    List<JsonNode> operatorPods() {
+        return operator().list("pod", "app.kubernetes.io/component=operator");
     }
 
     String clientImage() {
@@ -143,12 +173,22 @@ final class Installation implements AutoCloseable {
         return machine;
     }
 
-    /** Returns the README's store. All tests share it, and each leaves it Ready with its original manifest. */
-    synchronized Store cart() {
+    /** Returns the README's store when it is Ready. Each test leaves it with its original manifest. */
+    Store cart() {
         if (cart == null) {
-            cart = Store.applied(shop, "cart", Readme.manifest(), clientImage);
+            cart = Store.applied(shop, Readme.manifest(), clientImage);
         }
+        cart.awaitReady();
         return cart;
+    }
+
+    /** Does the same for a store of three nodes whose partitions move quickly, since there are few. */
+    Store smallStore() {
+        if (smallStore == null) {
+            smallStore = Store.applied(openNamespace("small"), SMALL_MANIFEST, clientImage);
+        }
+        smallStore.awaitReady();
+        return smallStore;
     }
 
     @Override

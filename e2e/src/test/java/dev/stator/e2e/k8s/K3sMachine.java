@@ -3,6 +3,7 @@ package dev.stator.e2e.k8s;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.testcontainers.containers.Container.ExecResult;
@@ -19,11 +20,25 @@ import org.testcontainers.utility.MountableFile;
 final class K3sMachine implements Machine {
     private static final String PUBLIC_IMAGE = "rancher/k3s:v1.33.4-k3s1";
     private static final String DIRECTORY = "/tmp/";
+    private static final Duration START_MAX = Duration.ofMinutes(5);
+
+    /** Gives DNS and the provisioner of volumes a share of the processors, and prints a token for {@link ApiServer}. */
+    private static final String SET_UP = """
+            kubectl -n kube-system apply -f requests.yaml >&2
+            kubectl -n kube-system delete pods --all --wait=false >&2
+            kubectl -n default create serviceaccount tests >&2
+            kubectl create clusterrolebinding tests --clusterrole=cluster-admin --serviceaccount=default:tests >&2
+            kubectl -n default create token tests --duration=24h
+            """;
 
     private final K3sContainer container;
+    private final ApiServer api;
 
     private K3sMachine(K3sContainer container) {
         this.container = container;
+        write("requests.yaml", Installation.DEFAULT_REQUESTS);
+        String token = run(List.of("sh", "-ec", SET_UP)).orFail().strip();
+        this.api = new ApiServer(container.getKubeConfigYaml(), token);
     }
 
     static K3sMachine start() {
@@ -31,13 +46,19 @@ final class K3sMachine implements Machine {
         K3sContainer container =
                 new K3sContainer(DockerImageName.parse(image).asCompatibleSubstituteFor("rancher/k3s"));
         container.withStartupAttempts(2); // a K3s sometimes hangs at its start, and a second one starts within seconds
+        container.withStartupTimeout(START_MAX);
         try {
             container.start();
-        } catch (RuntimeException e) {
+            return new K3sMachine(container);
+        } catch (RuntimeException | Error e) {
             container.stop();
             throw e;
         }
-        return new K3sMachine(container);
+    }
+
+    @Override
+    public Optional<String> read(String path) {
+        return api.read(path);
     }
 
     @Override

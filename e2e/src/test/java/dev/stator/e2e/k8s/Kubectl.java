@@ -3,14 +3,34 @@ package dev.stator.e2e.k8s;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** {@code kubectl} in one namespace. */
+/** {@code kubectl} in one namespace. Objects that tests only read come directly from the API server. */
 final class Kubectl {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The path of each kind that tests read. */
+    private static final Map<String, String> PATHS = Map.ofEntries(
+            Map.entry("configmap", "/api/v1/namespaces/%s/configmaps"),
+            Map.entry("cronjob", "/apis/batch/v1/namespaces/%s/cronjobs"),
+            Map.entry("event", "/api/v1/namespaces/%s/events"),
+            Map.entry("job", "/apis/batch/v1/namespaces/%s/jobs"),
+            Map.entry("kvs", "/apis/stator.dev/v1alpha1/namespaces/%s/keyvaluestores"),
+            Map.entry("lease", "/apis/coordination.k8s.io/v1/namespaces/%s/leases"),
+            Map.entry("pod", "/api/v1/namespaces/%s/pods"),
+            Map.entry("poddisruptionbudget", "/apis/policy/v1/namespaces/%s/poddisruptionbudgets"),
+            Map.entry("pvc", "/api/v1/namespaces/%s/persistentvolumeclaims"),
+            Map.entry("secret", "/api/v1/namespaces/%s/secrets"),
+            Map.entry("service", "/api/v1/namespaces/%s/services"),
+            Map.entry("serviceaccount", "/api/v1/namespaces/%s/serviceaccounts"),
+            Map.entry("statefulset", "/apis/apps/v1/namespaces/%s/statefulsets"));
 
     private final Machine machine;
     private final String namespace;
@@ -36,10 +56,13 @@ final class Kubectl {
         return machine.run(command);
     }
 
-    /** Runs a shell script whose {@code kubectl} is in this namespace; fails the test if a command fails. */
+    /**
+     * Runs a shell script whose {@code kubectl} is in this namespace; fails the test if a command fails. The guard of
+     * the tests replaces each timeout.
+     */
     String script(String script) {
-        return machine.run(
-                        List.of("sh", "-ec", "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n" + script))
+        String function = "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n";
+        return machine.run(List.of("sh", "-ec", function + script.replaceAll("--timeout=\\w+", Await.TIMEOUT)))
                 .orFail();
     }
 
@@ -56,20 +79,50 @@ final class Kubectl {
         return attempt(arguments.toArray(new String[0]));
     }
 
-    /** @param what an object such as {@code pod/cart-std-0}, or {@code pods} with a selector, which returns a list */
-    JsonNode json(String... what) {
-        return parse(attemptGet(what).orFail());
+    /** @param object a kind and a name, such as {@code pod/cart-std-0} */
+    JsonNode json(String object) {
+        return jsonIfThere(object).orElseThrow(() -> new AssertionError("no " + object + " in " + namespace));
     }
 
-    Optional<JsonNode> jsonIfThere(String... what) {
-        Output output = attemptGet(what);
-        return output.err().contains("NotFound") ? Optional.empty() : Optional.of(parse(output.orFail()));
+    Optional<JsonNode> jsonIfThere(String object) {
+        int slash = object.indexOf('/');
+        return machine.read(path(object.substring(0, slash)) + object.substring(slash))
+                .map(Kubectl::parse);
     }
 
-    private Output attemptGet(String... what) {
-        List<String> arguments = new ArrayList<>(List.of("get", "-o", "json"));
-        arguments.addAll(List.of(what));
-        return attempt(arguments.toArray(new String[0]));
+    JsonNode awaitObject(String object) {
+        return Await.of(object)
+                .until(() -> jsonIfThere(object), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    List<JsonNode> list(String kind, String labelSelector) {
+        return items(kind, "labelSelector", labelSelector);
+    }
+
+    /** Returns the events of a KeyValueStore. */
+    List<JsonNode> events(String store) {
+        return items("event", "fieldSelector", "involvedObject.kind=KeyValueStore,involvedObject.name=" + store);
+    }
+
+    /** Describes the namespace for the message of a failed test. */
+    String diagnosis() {
+        return attempt("describe", "kvs,jobs").out()
+                + attempt("get", "all,pvc,events").out()
+                + attempt("-n", Installation.OPERATOR_NAMESPACE, "logs", "deployment/stator-operator")
+                        .out();
+    }
+
+    private List<JsonNode> items(String kind, String parameter, String selector) {
+        String query = "?" + parameter + "=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
+        return parse(machine.read(path(kind) + query).orElseThrow())
+                .get("items")
+                .valueStream()
+                .toList();
+    }
+
+    private String path(String kind) {
+        return Objects.requireNonNull(PATHS.get(kind), kind).formatted(namespace);
     }
 
     private static JsonNode parse(String json) {
@@ -78,11 +131,5 @@ final class Kubectl {
         } catch (JsonProcessingException e) {
             throw new AssertionError(json, e);
         }
-    }
-
-    List<JsonNode> list(String... what) {
-        List<JsonNode> items = new ArrayList<>();
-        json(what).get("items").forEach(items::add);
-        return items;
     }
 }

@@ -1,99 +1,106 @@
 package dev.stator.e2e.k8s;
 
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
-import org.awaitility.Awaitility;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Puts one key after the other through a store's Service, from the client pod, until it is stopped. Each put opens a
- * new connection and is tried up to ten times with the same write id, as a patient client would do.
+ * Puts one key after the other through a store's Service, from the client pod, until it is stopped. Each attempt opens
+ * a new connection. A put is repeated with the same write id until the store acknowledges it, and each failed attempt
+ * is recorded.
  */
 final class Load {
-    /** @param retried the number of puts that needed more than one try */
-    record Result(int puts, int retried, int failed) {}
+    /**
+     * @param puts the number of acknowledged puts
+     * @param failedAttempts the key and the answer of each attempt that was not acknowledged
+     */
+    record Result(int puts, List<String> failedAttempts) {
+        /** Returns the highest number of attempts that a put has needed. */
+        long attemptsMax() {
+            Map<String, Long> failures = failedAttempts.stream()
+                    .collect(Collectors.groupingBy(line -> line.split(" ", -1)[1], Collectors.counting()));
+            return 1 + failures.values().stream().max(Long::compare).orElse(0L);
+        }
+    }
 
-    private static final String SCRIPT = """
-            n=0
-            while [ ! -e /tmp/$1.stop ]; do
-              n=$((n+1)); tries=1
-              until [ "$(curl -s -o /tmp/$1.body -w '%{http_code}' --cacert /ca/ca.crt -m 5 -X PUT -H \
-            "Stator-Write-Id: $1-$n" -d $n $2-$n)" = 204 ]; do
-                if [ $tries = 10 ]; then echo "failed $n $(cat /tmp/$1.body)"; break; fi
-                echo "again $n $(cat /tmp/$1.body)"; : >/tmp/$1.body
-                tries=$((tries+1)); sleep 0.3
+    private static final String PUTS = """
+            name=$1 url=$2 pause=$3 n=0
+            while [ ! -e /tmp/$name.stop ]; do
+              n=$((n+1))
+              until answer=$(curl OPTIONS -w ' %{http_code}' -X PUT -H Stator-Write-Id:$name-$n -d $n $url-$n 2>&1)
+                    [ "$answer" = ' 204' ]; do
+                echo failed $n $answer; sleep 0.3
               done
-              if [ $tries -gt 1 ]; then echo retried $n; fi
-              echo put $n
+              echo put $n; sleep $pause
             done
             echo stopped
-            """;
+            """.replace("OPTIONS", ClientPod.OPTIONS);
+
+    private static final int PUTS_AWAITED = 10;
 
     private final ClientPod client;
     private final String name;
+    private final String log;
 
     private Load(ClientPod client, String name) {
         this.client = client;
         this.name = name;
+        this.log = "/tmp/" + name + ".out";
     }
 
-    static Load start(ClientPod client, String name) {
+    /** Starts about three puts a second, which leave the processors to the nodes. */
+    static Load paced(ClientPod client, String name) {
+        return start(client, name, "0.3");
+    }
+
+    /** Starts puts without a pause, which notice also a short outage. */
+    static Load unpaced(ClientPod client, String name) {
+        return start(client, name, "0");
+    }
+
+    private static Load start(ClientPod client, String name, String pauseSeconds) {
         Load load = new Load(client, name);
-        client.exec("sh", "-c", "rm -f /tmp/" + name + ".*").orFail();
-        client.exec(
-                        "sh",
-                        "-c",
-                        "sh -c '" + SCRIPT.replace("'", "'\\''") + "' load " + name + " " + client.url(name) + " >/tmp/"
-                                + name + ".out 2>&1 </dev/null &")
+        String background = "exec >" + load.log + " 2>&1 </dev/null; sh -c \"$1\" load $2 $3 $4 &";
+        client.exec("sh", "-c", background, "start", PUTS, name, client.url(name), pauseSeconds)
                 .orFail();
-        load.awaitMore(10);
+        load.awaitMore();
         return load;
     }
 
-    private List<String> lines() {
-        return client.exec("cat", "/tmp/" + name + ".out").orFail().lines().toList();
+    /** Waits for some more acknowledged puts, and returns all so far. */
+    Result awaitMore() {
+        String puts = "$(grep -c ^put " + log + ")";
+        return await("wanted=$((" + puts + " + " + PUTS_AWAITED + "))", "[ " + puts + " -ge $wanted ]");
     }
 
-    private int count(String what) {
-        return (int)
-                lines().stream().filter(line -> line.startsWith(what + " ")).count();
-    }
-
-    void awaitMore(int puts) {
-        int target = count("put") + puts;
-        Awaitility.await(puts + " more puts").atMost(Duration.ofMinutes(2)).until(() -> count("put") >= target);
-    }
-
-    /** Returns the puts that have ended so far. */
-    Result soFar() {
-        return new Result(count("put"), count("retried"), count("failed"));
-    }
-
+    /** Waits for the acknowledgement of the last put. */
     Result stop() {
-        client.exec("touch", "/tmp/" + name + ".stop").orFail();
-        Awaitility.await("the last put").atMost(Duration.ofMinutes(1)).until(() -> lines().contains("stopped"));
-        Result result = soFar();
-        if (result.retried() > 0) {
-            lines().stream().filter(line -> line.startsWith("again")).forEach(System.out::println);
-        }
+        Result result = await("touch /tmp/" + name + ".stop", "grep -q ^stopped " + log);
+        System.out.println("measured: the load " + name + " has " + result);
         return result;
     }
 
-    /** Returns how many of the keys hold the value that was put. */
-    int keysReadBack(Result result) {
-        return keysReadBack(result, client);
+    /** Polls inside the pod, where that needs no {@code kubectl}. */
+    private Result await(String first, String condition) {
+        String script = "%s; end=$(($(date +%%s) + %d)); until %s || [ $(date +%%s) -gt $end ]; do sleep 0.5; done; "
+                .formatted(first, Await.SECONDS_MAX, condition);
+        List<String> lines = client.exec("sh", "-c", script + "cat " + log + "; " + condition)
+                .orFail()
+                .lines()
+                .toList();
+        return new Result(
+                (int) lines.stream().filter(line -> line.startsWith("put ")).count(),
+                lines.stream().filter(line -> line.startsWith("failed ")).toList());
     }
 
-    /** Does the same in the store of another client. */
-    int keysReadBack(Result result, ClientPod reader) {
-        String values = reader.curl("-sS", "-m", "120", "-w", "\\n", reader.url(name) + "-[1-" + result.puts() + "]")
-                .orFail();
-        List<String> lines = values.lines().toList();
-        int right = 0;
-        for (int key = 1; key <= Math.min(result.puts(), lines.size()); key++) {
-            if (lines.get(key - 1).equals(String.valueOf(key))) {
-                right++;
-            }
-        }
-        return right;
+    /** Checks that each acknowledged key has its value in the store of a client. */
+    void assertReadable(Result result, ClientPod reader) {
+        assertThat(reader.getAll(name + "-[1-" + result.puts() + "]"))
+                .isEqualTo(IntStream.rangeClosed(1, result.puts())
+                        .mapToObj(key -> new ClientPod.Answer(200, String.valueOf(key)))
+                        .toList());
     }
 }

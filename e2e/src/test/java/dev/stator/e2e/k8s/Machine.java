@@ -2,10 +2,14 @@ package dev.stator.e2e.k8s;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The place where {@code kubectl} runs: the cluster's own container, or this machine. Commands end within minutes. */
 interface Machine extends AutoCloseable {
     Output run(List<String> command);
+
+    /** Returns the JSON at a path of the API server; empty if there is no such object. */
+    Optional<String> read(String path);
 
     /** Copies a file into the working directory of commands. */
     void write(String name, String text);

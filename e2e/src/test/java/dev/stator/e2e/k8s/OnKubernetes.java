@@ -22,7 +22,6 @@ import org.testcontainers.DockerClientFactory;
  * <p>{@code STATOR_E2E_KUBECONFIG} names a cluster to use, whose nodes pull images from {@code STATOR_E2E_REGISTRY}.
  * Without it a K3s is started in Docker. Without Docker the tests are skipped, but fail where {@code CI} is set.
  */
-@Tag("kubernetes")
 @Tag("ci")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

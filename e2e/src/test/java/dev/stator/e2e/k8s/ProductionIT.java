@@ -17,7 +17,7 @@ class ProductionIT {
 
     @AfterEach
     void removeNamespace(Installation installed) {
-        installed.shop().run("delete", "namespace", NAMESPACE, "--ignore-not-found", "--wait=false");
+        installed.deleteNamespaces(NAMESPACE);
     }
 
     @Test
@@ -26,12 +26,12 @@ class ProductionIT {
         String manifest = Files.readString(MANIFEST);
 
         Output unchanged = kubectl.attemptWith("apply", manifest, "--dry-run=server", "--validate=strict");
-        Store store = Store.applied(kubectl, "cart", forOneSmallHost(manifest), installed.clientImage());
+        Store store = Store.ready(kubectl, forOneSmallHost(manifest), installed.clientImage());
         store.client().put("breakfast", "milk");
 
         assertThat(unchanged.orFail()).contains("created");
         assertThat(store.client().get("breakfast")).isEqualTo("milk");
-        assertThat(kubectl.list("pods", "-l", spreadSelector(kubectl))).hasSize(6);
+        assertThat(kubectl.list("pod", spreadSelector(kubectl))).hasSize(6);
         assertThat(kubectl.json("pod/cart-std-0")
                         .at("/spec/containers/0/resources/limits/memory")
                         .asText())
@@ -45,8 +45,9 @@ class ProductionIT {
 
     /** Lets the pods fit a host without zones. No backup begins, since the test has no bucket. */
     private static String forOneSmallHost(String manifest) {
-        return manifest.replace("requests: {cpu: 4, memory: 16Gi}", "requests: {cpu: 50m, memory: 256Mi}")
+        return manifest.replace("requests: {cpu: 4, memory: 16Gi}", "requests: {cpu: 25m, memory: 256Mi}")
                 .replaceFirst("storageClassName: .*", "")
+                .replace("    template:\n", "    template:\n      " + Store.QUICK_START + "\n")
                 .replace("DoNotSchedule", "ScheduleAnyway")
                 .replace("0 3 * * *", "0 3 29 2 *");
     }

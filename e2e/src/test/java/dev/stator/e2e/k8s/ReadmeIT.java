@@ -7,15 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs the README's section on Kubernetes, command by command, in the namespace {@code shop}. */
 @OnKubernetes
+@ResourceLock(Installation.README_STORE)
 class ReadmeIT {
     private static final Path ROOT = Path.of("..");
 
     @Test
     void everyCommandOfTheReadmeWorks(Installation installed) throws IOException {
-        installed.cart();
+        installed.cart().client();
         String install = "operator/target/install.yaml";
         installed.machine().write(install, Files.readString(ROOT.resolve(install)));
         installed.machine().write("docs/examples/client.yaml", Readme.clientManifest(installed.clientImage()));
@@ -29,7 +31,10 @@ class ReadmeIT {
             script.append(command).append('\n');
         }
 
-        Output output = installed.machine().run(List.of("sh", "-c", script.toString()));
+        // The README's curl does not repeat a request that an overloaded node refuses.
+        Output output = Await.ofCommand("requests that are not refused")
+                .until(() -> installed.machine().run(List.of("sh", "-c", script.toString())), result -> !result.out()
+                        .contains("stator.dev/problems/"));
 
         assertThat(commands).hasSizeBetween(5, 7);
         assertThat(output.orFail()).contains("cart").endsWith("milk");
@@ -39,7 +44,7 @@ class ReadmeIT {
     }
 
     private static List<String> operatorPods(Installation installed) {
-        return installed.operator().list("pods", "-l", "app.kubernetes.io/component=operator").stream()
+        return installed.operatorPods().stream()
                 .map(pod -> pod.at("/metadata/uid").asText())
                 .toList();
     }

@@ -3,17 +3,17 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Changes that are refused. The API server names the field in its message; the operator sets a condition and writes an
  * event.
  */
 @OnKubernetes
+@ResourceLock(Installation.README_STORE)
 class RefusedChangesIT {
 
     @Test
@@ -92,24 +92,18 @@ class RefusedChangesIT {
                 """);
 
         try {
-            Awaitility.await("Ready=False, NameTaken")
-                    .atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> {
-                        JsonNode ready = Store.condition(kubectl.json("kvs/orders"), "Ready");
-                        assertThat(ready.path("status").asText()).isEqualTo("False");
-                        assertThat(ready.path("reason").asText()).isEqualTo("NameTaken");
-                        assertThat(ready.path("message").asText())
-                                .contains("Service")
-                                .contains("orders");
-                    });
-            assertThat(kubectl.list(
-                            "events", "--field-selector=involvedObject.kind=KeyValueStore,involvedObject.name=orders"))
-                    .extracting(event -> event.get("reason").asText())
-                    .contains("NameTaken");
+            Await.of("Ready=False, NameTaken").untilAsserted(() -> {
+                JsonNode ready = Store.condition(kubectl.json("kvs/orders"), "Ready");
+                assertThat(ready.path("status").asText()).isEqualTo("False");
+                assertThat(ready.path("reason").asText()).isEqualTo("NameTaken");
+                assertThat(ready.path("message").asText()).contains("Service", "orders");
+                assertThat(kubectl.events("orders"))
+                        .extracting(event -> event.get("reason").asText())
+                        .contains("NameTaken");
+            });
             assertThat(version(kubectl)).as("the Service is unchanged").isEqualTo(before);
         } finally {
-            kubectl.run("delete", "kvs/orders");
-            kubectl.run("delete", "service/orders");
+            kubectl.run("delete", "kvs/orders", "service/orders");
             kubectl.run("delete", "pvc", "-l", "app.kubernetes.io/instance=orders");
         }
     }

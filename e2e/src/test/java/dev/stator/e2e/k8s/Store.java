@@ -2,79 +2,102 @@ package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionTimeoutException;
 
-/** A KeyValueStore as its user sees it: the resource, its pods, and a client pod that calls it. */
+/** The KeyValueStore {@code cart} of a namespace as its user sees it: the resource, its pods, and a client pod. */
 final class Store {
-    private static final Duration READY_MAX = Duration.ofMinutes(3);
+    /** A field of a pool's template. Nodes that run for minutes gain nothing from the optimizing compiler. */
+    static final String QUICK_START = "patch: {spec: {containers: [{name: node, env: "
+            + "[{name: JAVA_TOOL_OPTIONS, value: '-XX:TieredStopAtLevel=1'}]}]}}";
+
+    /** The fields of a pool whose pods start quickly, and fit on two cores beside the pods of all other tests. */
+    static final String SMALL_PODS = "resources: {requests: {cpu: 25m}}, template: {" + QUICK_START + "}";
+
+    private static final String LABEL = "app.kubernetes.io/instance=cart";
+
+    /** Identifies a start of a node: it changes when the pod is replaced or its container starts again. */
+    record Start(String podUid, int restarts) {
+        Start next() {
+            return new Start(podUid, restarts + 1);
+        }
+    }
 
     private final Kubectl kubectl;
-    private final String name;
     private final String manifest;
     private final ClientPod client;
-    private final Duration readyAfter;
 
-    private Store(Kubectl kubectl, String name, String manifest, ClientPod client, Duration readyAfter) {
+    private Store(Kubectl kubectl, String manifest, ClientPod client) {
         this.kubectl = kubectl;
-        this.name = name;
         this.manifest = manifest;
         this.client = client;
-        this.readyAfter = readyAfter;
     }
 
-    static Store applied(Kubectl kubectl, String name, String manifest, String clientImage) {
-        long start = System.nanoTime();
-        kubectl.apply(manifest);
-        ClientPod client = ClientPod.create(kubectl, name, clientImage);
-        awaitReady(kubectl, name, READY_MAX);
-        Duration readyAfter = Duration.ofNanos(System.nanoTime() - start);
-        client.awaitReady();
-        return new Store(kubectl, name, manifest, client, readyAfter);
+    /** Applies the manifest and that of a client pod, and waits for neither. */
+    static Store applied(Kubectl kubectl, String manifest, String clientImage) {
+        kubectl.apply(manifest + "\n---\n" + Readme.clientManifest(clientImage));
+        return new Store(kubectl, manifest, new ClientPod(kubectl));
     }
 
-    /** Returns the time from the first {@code kubectl apply} until the store was Ready. */
-    Duration readyAfter() {
-        return readyAfter;
+    static Store ready(Kubectl kubectl, String manifest, String clientImage) {
+        Store store = applied(kubectl, manifest, clientImage);
+        store.awaitReady();
+        return store;
     }
 
     void apply() {
         kubectl.apply(manifest);
     }
 
-    void awaitReady() {
-        awaitReady(READY_MAX);
+    /** Merges fields into the resource's {@code spec}. */
+    void patch(String yaml) {
+        kubectl.run("patch", "kvs/cart", "--type=merge", "-p", "spec: " + yaml);
     }
 
-    void awaitReady(Duration most) {
-        awaitReady(kubectl, name, most);
+    /** Changes an annotation of the pods. Kubelet then updates their Secrets at once, and not within two minutes. */
+    void refreshVolumes() {
+        kubectl.run("annotate", "pods", "-l", LABEL, "--overwrite", "refreshed=" + System.nanoTime());
     }
 
-    private static void awaitReady(Kubectl kubectl, String name, Duration most) {
-        Output output =
-                kubectl.attempt("wait", "kvs/" + name, "--for=condition=Ready", "--timeout=" + most.toSeconds() + "s");
-        if (output.exit() != 0) {
-            throw new AssertionError(output + "\n"
-                    + kubectl.attempt("describe", "kvs", name).out()
-                    + kubectl.attempt("get", "all,pvc,events").out()
-                    + kubectl.attempt("-n", Installation.OPERATOR_NAMESPACE, "logs", "deployment/stator-operator")
-                            .out());
-        }
+    /** Returns {@code kubectl} in the store's namespace. */
+    Kubectl kubectl() {
+        return kubectl;
     }
 
+    /** Returns the client pod when it runs. */
     ClientPod client() {
+        Await.of("the client pod").until(() -> isReady(ClientPod.NAME));
         return client;
     }
 
     JsonNode resource() {
-        return kubectl.json("kvs/" + name);
+        return kubectl.json("kvs/cart");
     }
 
-    /** Returns one field of one condition of the store. */
-    String condition(String type, String field) {
-        return condition(resource(), type).path(field).asText();
+    JsonNode awaitReady() {
+        return awaitCondition("Ready", "status", "True");
+    }
+
+    /** Waits until a condition about the newest {@code spec} has this value, and returns the resource of that time. */
+    JsonNode awaitCondition(String type, String field, String value) {
+        return await(type + " with the " + field + " " + value, resource -> {
+            JsonNode condition = condition(resource, type);
+            return condition.path(field).asText().equals(value)
+                    && condition.path("observedGeneration").equals(resource.at("/metadata/generation"));
+        });
+    }
+
+    /** Returns the first version of the resource that is as wanted. */
+    JsonNode await(String what, Predicate<JsonNode> isWanted) {
+        try {
+            return Await.of(what).until(this::resource, isWanted);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("no " + what + "\n" + kubectl.diagnosis(), e);
+        }
     }
 
     /** Returns the condition of a resource; a missing node if the resource has no such condition. */
@@ -87,39 +110,62 @@ final class Store {
         return MissingNode.getInstance();
     }
 
+    /** Waits for an event of the store with this reason, and with these words in its message. */
+    void awaitEvent(String reason, String words) {
+        Await.of("the event " + reason).until(() -> kubectl.events("cart").stream()
+                .anyMatch(event -> event.get("reason").asText().equals(reason)
+                        && event.path("message").asText().contains(words)));
+    }
+
+    void awaitEvents(String... reasons) {
+        List.of(reasons).forEach(reason -> awaitEvent(reason, ""));
+    }
+
     boolean isReady(String pod) {
-        return kubectl.jsonIfThere("pod/" + pod)
-                .filter(found -> found.at("/metadata/deletionTimestamp").isMissingNode())
+        return kubectl.jsonIfThere("pod/" + pod).filter(Store::isReady).isPresent();
+    }
+
+    private static boolean isReady(JsonNode pod) {
+        return pod.at("/metadata/deletionTimestamp").isMissingNode()
+                && condition(pod, "Ready").path("status").asText().equals("True");
+    }
+
+    /** Waits until another pod of this name is ready. */
+    void awaitReplacement(String pod, Map<String, Start> before) {
+        String old = start(before, pod).podUid();
+        Await.of("the replacement of " + pod).until(() -> kubectl.jsonIfThere("pod/" + pod)
                 .filter(found ->
-                        condition(found, "Ready").path("status").asText().equals("True"))
-                .isPresent();
+                        isReady(found) && !found.at("/metadata/uid").asText().equals(old))
+                .isPresent());
     }
 
     /** Returns the names of the store's pods, sorted. */
     List<String> pods() {
-        return List.copyOf(restarts().keySet());
+        return List.copyOf(starts().keySet());
     }
 
-    /**
-     * Identifies the pod and its container's start: it changes when the pod is replaced or its container starts again.
-     */
-    String life(String pod) {
-        return restarts().getOrDefault(pod, "gone");
+    /** Returns the objects of a kind that have the store's label. */
+    List<JsonNode> objects(String kind) {
+        return kubectl.list(kind, LABEL);
     }
 
-    /** Returns the life of the same pod after this many more starts of its container. */
-    static String later(String life, int starts) {
-        int count = life.lastIndexOf(' ') + 1;
-        return life.substring(0, count) + (Integer.parseInt(life.substring(count)) + starts);
+    Start start(String pod) {
+        return start(starts(), pod);
     }
 
-    /** Returns the life of each pod, by the pod's name. */
-    Map<String, String> restarts() {
-        Map<String, String> lives = new TreeMap<>();
-        for (JsonNode pod : kubectl.list("pods", "-l", "app.kubernetes.io/instance=" + name)) {
-            String restarts = pod.at("/status/containerStatuses/0/restartCount").asText();
-            lives.put(pod.at("/metadata/name").asText(), pod.at("/metadata/uid").asText() + " restarted " + restarts);
+    private static Start start(Map<String, Start> starts, String pod) {
+        return Objects.requireNonNull(starts.get(pod), pod);
+    }
+
+    /** Returns the last start of each pod, by the pod's name. */
+    Map<String, Start> starts() {
+        Map<String, Start> starts = new TreeMap<>();
+        for (JsonNode pod : objects("pod")) {
+            int restarts = pod.at("/status/containerStatuses/0/restartCount").asInt();
+            starts.put(
+                    pod.at("/metadata/name").asText(),
+                    new Start(pod.at("/metadata/uid").asText(), restarts));
         }
-        return lives;
+        return starts;
     }
 }

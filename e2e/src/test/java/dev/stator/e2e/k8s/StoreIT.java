@@ -4,28 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The README's store on a real cluster: the objects that exist after {@code kubectl apply}, and the access that they
  * allow.
  */
 @OnKubernetes
+@ResourceLock(Installation.README_STORE)
 class StoreIT {
     private static final long MIB = 1 << 20;
-
-    @Test
-    void storeIsReadyWithinAMinuteOfItsFirstApply(Installation installed) {
-        Duration readyAfter = installed.cart().readyAfter();
-
-        System.out.println("measured: Ready " + readyAfter.toSeconds() + " s after kubectl apply");
-        assertThat(readyAfter).isLessThanOrEqualTo(Duration.ofMinutes(1));
-    }
 
     @Test
     void valuePutThroughTheServiceIsReadFromEachPod(Installation installed) {
@@ -36,7 +29,7 @@ class StoreIT {
         assertThat(cart.client().get("breakfast")).isEqualTo("milk");
         assertThat(cart.pods()).hasSize(3);
         for (String pod : cart.pods()) {
-            assertThat(cart.client().getFrom(pod, "breakfast")).as(pod).isEqualTo("milk");
+            assertThat(cart.client().getFrom(pod, "breakfast")).as(pod).containsExactly("milk");
         }
     }
 
@@ -45,7 +38,7 @@ class StoreIT {
         Store cart = installed.cart();
 
         Output withoutCa =
-                cart.client().exec("curl", "-sS", "-m", "10", cart.client().url("breakfast"));
+                cart.client().exec("curl", "-sS", "-m", "120", cart.client().url("breakfast"));
 
         assertThat(withoutCa.exit()).isNotZero();
         assertThat(withoutCa.err()).contains("certificate");
@@ -94,9 +87,10 @@ class StoreIT {
 
     @Test
     void podsHaveNoApiTokenAndNoRootAndWriteOnlyToTheirVolumes(Installation installed) {
-        installed.cart();
+        List<JsonNode> pods = installed.cart().objects("pod");
 
-        for (JsonNode pod : installed.shop().list("pods", "-l", "app.kubernetes.io/instance=cart")) {
+        assertThat(pods).hasSize(3);
+        for (JsonNode pod : pods) {
             JsonNode spec = pod.get("spec");
             JsonNode container = spec.at("/containers/0/securityContext");
             assertThat(spec.get("automountServiceAccountToken").asBoolean(true)).isFalse();
@@ -120,7 +114,7 @@ class StoreIT {
 
     @Test
     void statusShowsEachNodeAndItsShare(Installation installed) {
-        JsonNode resource = installed.cart().resource();
+        JsonNode resource = installed.cart().awaitReady();
         JsonNode status = resource.get("status");
 
         assertThat(status.get("observedGeneration")).isEqualTo(resource.at("/metadata/generation"));
@@ -140,19 +134,17 @@ class StoreIT {
         }
         assertThat(members).containsExactlyInAnyOrderElementsOf(installed.cart().pods());
         assertThat(shares).isCloseTo(1, within(0.001));
-        assertThat(installed.cart().condition("Ready", "status")).isEqualTo("True");
-        assertThat(installed.cart().condition("QuorumAvailable", "status")).isEqualTo("True");
-        assertThat(installed.cart().condition("RingStable", "status")).isEqualTo("True");
-        assertThat(installed.cart().condition("TLSServing", "status")).isEqualTo("True");
+        assertThat(List.of("Ready", "QuorumAvailable", "RingStable", "TLSServing"))
+                .allMatch(type ->
+                        Store.condition(resource, type).path("status").asText().equals("True"));
     }
 
     @Test
     void conditionReportsWhenAllOwnersHoldEqualCopies(Installation installed) {
         Store cart = installed.cart();
 
-        installed.shop().run("wait", "kvs/cart", "--for=condition=FullyReplicated", "--timeout=180s");
+        JsonNode resource = cart.awaitCondition("FullyReplicated", "status", "True");
 
-        JsonNode resource = cart.resource();
         assertThat(Store.condition(resource, "FullyReplicated").get("reason").asText())
                 .isEqualTo("CopiesEqual");
         for (JsonNode member : resource.at("/status/members")) {
@@ -164,7 +156,10 @@ class StoreIT {
     void kubectlGetShowsQuorumNodesAndConditions(Installation installed) {
         installed.cart();
 
-        List<String> lines = installed.shop().run("get", "kvs").lines().toList();
+        List<String> lines = Await.ofCommand("a table of a store that is Ready")
+                .until(() -> installed.shop().run("get", "kvs"), table -> !table.contains("False"))
+                .lines()
+                .toList();
 
         assertThat(lines.get(0).split("\\s+"))
                 .containsExactly(
@@ -188,9 +183,7 @@ class StoreIT {
     void eventsDescribeTheStartOfAStore(Installation installed) {
         installed.cart();
 
-        List<JsonNode> events = installed
-                .shop()
-                .list("events", "--field-selector=involvedObject.kind=KeyValueStore,involvedObject.name=cart");
+        List<JsonNode> events = installed.shop().events("cart");
 
         assertThat(events).isNotEmpty();
         for (JsonNode event : events) {

@@ -1,0 +1,41 @@
+package dev.stator.e2e.k8s;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Checks the promises of the README's store that hold only on a machine that is not overloaded. */
+@OnKubernetes
+@Tag("alone")
+@Isolated
+class AvailabilityIT {
+
+    @Test
+    void storeIsReadyWithinAMinuteAndDeletingEachPodInTurnFailsNoRequest(Installation installed) {
+        Kubectl kubectl = installed.openNamespace("available");
+        long begun = System.nanoTime();
+        Store cart = Store.ready(kubectl, Readme.manifest(), installed.clientImage());
+        Duration readyAfter = Duration.ofNanos(System.nanoTime() - begun);
+        System.out.println("measured: Ready " + readyAfter.toSeconds() + " s after kubectl apply");
+        Map<String, Store.Start> before = cart.starts();
+        cart.client().put("first", "tea"); // the Service may get its endpoints after the store is Ready
+        Load load = Load.unpaced(cart.client(), "deleted");
+
+        for (String pod : before.keySet()) {
+            kubectl.run("delete", "pod", pod);
+            cart.awaitReplacement(pod, before);
+            load.awaitMore();
+        }
+        Load.Result result = load.stop();
+
+        assertThat(result.failedAttempts()).isEmpty();
+        load.assertReadable(result, cart.client());
+        cart.awaitReady();
+        assertThat(readyAfter).isLessThanOrEqualTo(Duration.ofMinutes(1));
+        installed.deleteNamespaces("available");
+    }
+}
