@@ -11,6 +11,7 @@ import dev.stator.cli.command.bulk.ImportCommand;
 import dev.stator.cli.command.bulk.RestoreCommand;
 import dev.stator.cli.command.cluster.ApplyCommand;
 import dev.stator.cli.command.cluster.DownCommand;
+import dev.stator.cli.command.cluster.EnvCommand;
 import dev.stator.cli.command.cluster.StartCommand;
 import dev.stator.cli.command.cluster.StatusCommand;
 import dev.stator.cli.command.cluster.StopCommand;
@@ -65,8 +66,8 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
 
     /** In the order of the help. */
     private static final List<String> COMMANDS =
-            List.of(("up down stop start status ring get put delete keys import export backup restore plan bench apply"
-                            + " completion help supervise")
+            List.of(("up down stop start status env ring get put delete keys import export backup restore plan bench"
+                            + " apply completion help supervise")
                     .split(" "));
 
     private final Terminal terminal;
@@ -158,6 +159,7 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
             case "stop" -> new StopCommand();
             case "start" -> new StartCommand();
             case "status" -> new StatusCommand();
+            case "env" -> new EnvCommand();
             case "ring" -> new RingCommand();
             case "get" -> new GetCommand();
             case "put" -> new PutCommand();

@@ -14,6 +14,7 @@ class HelpTest {
         "stop",
         "start",
         "status",
+        "env",
         "ring",
         "get",
         "put",
@@ -37,6 +38,7 @@ class HelpTest {
                 "start | NODE; --wipe; --data=DIR",
                 "down | --data=DIR; data is kept",
                 "status | --json; --data=DIR",
+                "env | --data=DIR; STORE_URL; STORE_CA; STORE_NODES; Example:",
                 "ring | --locate=KEY; --json; --data=DIR; --endpoint=URL; --ca=FILE",
                 "get | KEY; --context; --out=FILE; --endpoint=URL; --ca=FILE; --data=DIR; --timeout=DURATION; Exit "
                         + "codes:",

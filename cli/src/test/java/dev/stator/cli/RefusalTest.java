@@ -174,7 +174,8 @@ class RefusalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"status", "down", "'stop,a'", "'start,a'", "'get,a'", "'put,a,b'", "'delete,a'", "ring", "bench"})
+    @CsvSource({"status", "env", "down", "'stop,a'", "'start,a'", "'get,a'", "'put,a,b'", "'delete,a'", "ring", "bench"
+    })
     void directoryWithoutAClusterIsReported(String words) {
         String[] called = (words + ",--data," + directory.resolve("none")).split(",");
 

@@ -61,9 +61,12 @@ final class Welcome {
         return lines;
     }
 
-    /** Quotes a path where a shell needs it. */
     private static String shown(Path path) {
-        String text = path.toString();
+        return quoted(path.toString());
+    }
+
+    /** Quotes a word where a POSIX shell needs it. */
+    static String quoted(String text) {
         return text.matches("[A-Za-z0-9_./+@%:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }
