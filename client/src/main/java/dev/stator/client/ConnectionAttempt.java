@@ -60,22 +60,22 @@ final class ConnectionAttempt {
     }
 
     private final Address node;
-    private final ConnectionSetup means;
+    private final ConnectionSetup setup;
     private final Listener listener;
     private final Deque<InetAddress> untried = new ArrayDeque<>();
     private final List<Channel> tried = new ArrayList<>();
     private @Nullable Future<?> timer;
     private boolean isOver;
 
-    ConnectionAttempt(Address node, ConnectionSetup means, Listener listener) {
+    ConnectionAttempt(Address node, ConnectionSetup setup, Listener listener) {
         this.node = node;
-        this.means = means;
+        this.setup = setup;
         this.listener = listener;
     }
 
     /** @param last the address of the last connection, if there was one */
     void begin(@Nullable InetAddress last) {
-        means.names().addressesOf(node.host()).whenComplete((found, failure) -> {
+        setup.names().addressesOf(node.host()).whenComplete((found, failure) -> {
             if (isOver) {
                 return;
             }
@@ -106,7 +106,7 @@ final class ConnectionAttempt {
             return;
         }
         Exchange exchange = new Exchange();
-        var connected = means.bootstrap()
+        var connected = setup.bootstrap()
                 .clone()
                 .handler(new ChannelInitializer<>() {
                     @Override
@@ -132,7 +132,7 @@ final class ConnectionAttempt {
             }
         });
         if (!untried.isEmpty()) {
-            timer = means.loop().schedule(this::tryNext, NEXT_ADDRESS_MILLIS, TimeUnit.MILLISECONDS);
+            timer = setup.loop().schedule(this::tryNext, NEXT_ADDRESS_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -29,7 +29,7 @@ final class NodeConnections {
     record Connection(Channel channel, ChannelHandlerContext context, Exchange exchange) {}
 
     private final Address node;
-    private final ConnectionAttempt.ConnectionSetup means;
+    private final ConnectionAttempt.ConnectionSetup setup;
     private final int max;
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Deque<Waiter> line = new ArrayDeque<>();
@@ -38,9 +38,9 @@ final class NodeConnections {
     private @Nullable InetAddress lastAddress;
     private boolean isClosed;
 
-    NodeConnections(Address node, ConnectionAttempt.ConnectionSetup means, int max) {
+    NodeConnections(Address node, ConnectionAttempt.ConnectionSetup setup, int max) {
         this.node = node;
-        this.means = means;
+        this.setup = setup;
         this.max = max;
     }
 
@@ -109,7 +109,7 @@ final class NodeConnections {
     }
 
     private void connect() {
-        ConnectionAttempt next = new ConnectionAttempt(node, means, new ConnectionAttempt.Listener() {
+        ConnectionAttempt next = new ConnectionAttempt(node, setup, new ConnectionAttempt.Listener() {
             @Override
             public void connected(ConnectionAttempt self, Channel channel, Exchange exchange) {
                 connecting.remove(self);

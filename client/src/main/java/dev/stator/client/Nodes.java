@@ -24,7 +24,7 @@ final class Nodes {
 
     private final Routing routing;
     private final EventLoop loop;
-    private final ConnectionAttempt.ConnectionSetup means;
+    private final ConnectionAttempt.ConnectionSetup setup;
     private final int connectionsPerNode;
     private final Map<Address, NodeConnections> connections = new HashMap<>();
     private final Map<Address, Attempt.Held> holds = new HashMap<>();
@@ -32,10 +32,10 @@ final class Nodes {
     private final Set<Pending> calls = new HashSet<>();
     private boolean isClosed;
 
-    Nodes(Routing routing, ConnectionAttempt.ConnectionSetup means, int connectionsPerNode) {
+    Nodes(Routing routing, ConnectionAttempt.ConnectionSetup setup, int connectionsPerNode) {
         this.routing = routing;
-        this.loop = means.loop();
-        this.means = means;
+        this.loop = setup.loop();
+        this.setup = setup;
         this.connectionsPerNode = connectionsPerNode;
     }
 
@@ -55,7 +55,7 @@ final class Nodes {
     NodeConnections to(Address node) {
         NodeConnections known = connections.get(node);
         if (known == null) {
-            known = new NodeConnections(node, means, connectionsPerNode);
+            known = new NodeConnections(node, setup, connectionsPerNode);
             connections.put(node, known);
         }
         return known;

@@ -43,7 +43,7 @@ class ConnectionsTest {
         Address node = new Address("127.0.0.1", 8443);
         EmbeddedChannel first = new EmbeddedChannel(new Exchange());
         EmbeddedChannel second = new EmbeddedChannel(new Exchange());
-        ConnectionAttempt.ConnectionSetup means = new ConnectionAttempt.ConnectionSetup(
+        ConnectionAttempt.ConnectionSetup setup = new ConnectionAttempt.ConnectionSetup(
                 first.eventLoop(),
                 new Bootstrap(),
                 new HostNames(host -> addresses("127.0.0.1"), Runnable::run),

@@ -119,7 +119,7 @@ final class Node {
                 (thread, bug) -> onFatal.accept(bug));
 
         shards = new ArrayList<>();
-        List<Kernel.ShardOnLoop> seats = new ArrayList<>();
+        List<Kernel.ShardOnLoop> running = new ArrayList<>();
         List<Ports> ports = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
         ByteBudget values = new SharedBudget(capacity.valueBytes());
@@ -127,7 +127,7 @@ final class Node {
         AdaptiveBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
         for (EventExecutor executor : loops) {
             NettyLoop loop = new NettyLoop((EventLoop) executor, onFatal);
-            int index = seats.size();
+            int index = running.size();
             Ports shardPorts = new Ports(
                     clock,
                     loop,
@@ -141,12 +141,12 @@ final class Node {
             Shard shard = new Shard(shardConfig(index), shardPorts);
             shards.add(shard);
             ports.add(shardPorts);
-            seats.add(new Kernel.ShardOnLoop(shard, loop));
+            running.add(new Kernel.ShardOnLoop(shard, loop));
         }
         EventExecutor firstLoop = loops.iterator().next();
         Generation generation = new Generation(directory.countBoot(), new SystemRandomness().bits());
         kernel = new Kernel(
-                seats,
+                running,
                 ports.get(0),
                 gatedNetwork,
                 MembershipStart.of(

@@ -65,11 +65,11 @@ public final class AntiEntropy {
     private final Timers timers;
     private final AntiEntropyContext context;
     private final MerkleAnswers answers;
-    private final ExchangeSchedule rounds;
-    private final DamageRepair healing;
+    private final ExchangeSchedule schedule;
+    private final DamageRepair repair;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
-    private final AntiEntropyPass check;
+    private final AntiEntropyPass pass;
     private final Deque<Suspicion> suspicions = new ArrayDeque<>();
     private @Nullable ClusterView view;
     private Timers.@Nullable Timer timer;
@@ -103,24 +103,24 @@ public final class AntiEntropy {
                 ownReplica);
         this.clockPruning = new ClockPruning(context, timers, settings.clockEntriesMax());
         this.answers = new MerkleAnswers(context, clockPruning);
-        this.rounds = new ExchangeSchedule(settings.shard(), settings.shards());
-        this.healing = new DamageRepair(context, timers, settings.writeQuorum());
+        this.schedule = new ExchangeSchedule(settings.shard(), settings.shards());
+        this.repair = new DamageRepair(context, timers, settings.writeQuorum());
         this.tombstones = new Tombstones(context, timers, settings.shards());
-        this.check = new AntiEntropyPass(context, settings, healing::add, tombstones, clockPruning);
-        records.reportDamage(healing::add);
+        this.pass = new AntiEntropyPass(context, settings, repair::add, tombstones, clockPruning);
+        records.reportDamage(repair::add);
     }
 
     /** Takes a changed view. The first one starts the exchanges. */
     public void viewChanged(ClusterView newView) {
         view = newView;
         answers.viewChanged(newView);
-        rounds.viewChanged(newView);
-        healing.viewChanged(newView);
+        schedule.viewChanged(newView);
+        repair.viewChanged(newView);
         tombstones.viewChanged(newView);
         clockPruning.viewChanged(newView);
-        check.viewChanged(newView);
-        pairsDue = rounds.due();
-        if (!isRunning && (timer == null || rounds.isAnyDue())) {
+        pass.viewChanged(newView);
+        pairsDue = schedule.due();
+        if (!isRunning && (timer == null || schedule.isAnyDue())) {
             pause();
         }
     }
@@ -137,12 +137,12 @@ public final class AntiEntropy {
 
     /** Any thread. */
     public PassProgress passProgress() {
-        return check.progress();
+        return pass.progress();
     }
 
     /** Replaces the damaged record of this key by the other owners' states. */
     public void repair(Key key) {
-        healing.add(key);
+        repair.add(key);
     }
 
     public void serve(MerkleRequest question, Consumer<Reply> answer) {
@@ -158,20 +158,20 @@ public final class AntiEntropy {
     }
 
     private void pause() {
-        pairsDue = rounds.due();
+        pairsDue = schedule.due();
         if (timer != null) {
             timer.cancel();
         }
         Clock.Ticks now = clock.monotonic();
         Suspicion oldest = suspicions.peek();
         long untilRipe = oldest == null ? Long.MAX_VALUE : now.millisUntil(oldest.ripe()) + 1;
-        long written = context.records().writes() + check.leavesChanged();
+        long written = context.records().writes() + pass.leavesChanged();
         if (written != writes) {
             writes = written;
-            rounds.written();
+            schedule.written();
         }
 
-        long millis = Math.min(Math.max(1, untilRipe), rounds.pauseMillis());
+        long millis = Math.min(Math.max(1, untilRipe), schedule.pauseMillis());
         timer = timers.after(millis, this::resume);
     }
 
@@ -184,10 +184,10 @@ public final class AntiEntropy {
             run(oldest.exchange());
             return;
         }
-        Optional<ExchangeSchedule.Pair> next = rounds.next();
+        Optional<ExchangeSchedule.Pair> next = schedule.next();
         ClusterView seen = view;
         if (next.isPresent() && seen != null) {
-            run(new MerkleExchange(context, seen, next.get(), rounds.changes()));
+            run(new MerkleExchange(context, seen, next.get(), schedule.changes()));
         } else {
             pause();
         }
@@ -205,16 +205,16 @@ public final class AntiEntropy {
     private void ended(MerkleExchange exchange, MerkleComparison.Outcome outcome) {
         if (outcome == MerkleComparison.Outcome.DONE) {
             context.telemetry().count(Telemetry.Counter.TREE_EXCHANGE);
-            rounds.finished(exchange.pair(), exchange.begun());
+            schedule.finished(exchange.pair(), exchange.begun());
         } else if (outcome == MerkleComparison.Outcome.FAILED) {
-            rounds.failed(exchange.pair());
+            schedule.failed(exchange.pair());
         } else if (suspicions.size() < SUSPICIONS_MAX) {
             if (outcome == MerkleComparison.Outcome.UNFINISHED) {
-                rounds.differs(exchange.pair(), exchange.begun());
+                schedule.differs(exchange.pair(), exchange.begun());
             }
             suspicions.add(new Suspicion(exchange, clock.monotonic().plusMillis(SUSPICION_MILLIS)));
         } else {
-            rounds.unfinished(exchange.pair());
+            schedule.unfinished(exchange.pair());
         }
     }
 }

@@ -74,7 +74,7 @@ final class AntiEntropyPass {
     private final PassPace pace;
     private final int shard;
     private final int shards;
-    private final Consumer<Key> healing;
+    private final Consumer<Key> repair;
     private final Tombstones tombstones;
     private final ClockPruning clockPruning;
     private final ExpiredValues expired;
@@ -96,7 +96,7 @@ final class AntiEntropyPass {
     AntiEntropyPass(
             AntiEntropyContext context,
             AntiEntropy.Settings settings,
-            Consumer<Key> healing,
+            Consumer<Key> repair,
             Tombstones tombstones,
             ClockPruning clockPruning) {
         this.context = context;
@@ -107,7 +107,7 @@ final class AntiEntropyPass {
         this.pace = new PassPace(settings.shards());
         this.shard = settings.shard();
         this.shards = settings.shards();
-        this.healing = healing;
+        this.repair = repair;
         this.tombstones = tombstones;
         this.clockPruning = clockPruning;
         this.expired = new ExpiredValues(context);
@@ -300,7 +300,7 @@ final class AntiEntropyPass {
 
     private void heal(Key key) {
         context.telemetry().count(Telemetry.Counter.CORRUPT);
-        healing.accept(key);
+        repair.accept(key);
     }
 
     private void count(Stretch now, Storage.Scan.Page page) {

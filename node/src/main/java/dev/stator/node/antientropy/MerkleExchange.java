@@ -67,9 +67,9 @@ final class MerkleExchange implements ComparedReplicas {
         return begun;
     }
 
-    /** Takes the next look. {@code then} runs later. */
+    /** Runs the next check. {@code then} runs later. */
     void resume(Consumer<MerkleComparison.Outcome> then) {
-        comparison.look(outcome -> then.accept(
+        comparison.check(outcome -> then.accept(
                 outcome == MerkleComparison.Outcome.DONE && hasFailed ? MerkleComparison.Outcome.FAILED : outcome));
     }
 

@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one partition with one other side, look by look (PROTOCOL §5, rule 26):
+ * Compares one partition with one other side, check by check (PROTOCOL §5, rule 26):
  *
  * <ol>
- *   <li>The first look compares the leaves. Usually they are equal, and the comparison is done.
- *   <li>Leaves that differ are suspects. Each later look keeps those that still differ: a write may have been on its
+ *   <li>The first check compares the leaves. Usually they are equal, and the comparison is done.
+ *   <li>Leaves that differ are suspects. Each later check keeps those that still differ: a write may have been on its
  *       way, or another owner may have sent it.
  *   <li>A {@link MerkleDescent} then reconciles suspects for {@value #TURN_MILLIS} ms at most. It begins at a random
  *       one, so that several owners share the work.
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class MerkleComparison {
     public enum Outcome {
         DONE,
-        /** The first look has found differences. The second one follows when writes have had time to arrive. */
+        /** The first check has found differences. The second one follows when writes have had time to arrive. */
         SUSPECT,
-        /** Suspects are left for the next look. */
+        /** Suspects are left for the next check. */
         UNFINISHED,
         FAILED
     }
@@ -32,13 +32,13 @@ public final class MerkleComparison {
     private static final long TURN_MILLIS = 2_000;
 
     private final Ports ports;
-    private final ComparedReplicas sides;
+    private final ComparedReplicas replicas;
     private @Nullable BitSet suspects;
     private int leaves = 1;
 
-    public MerkleComparison(Ports ports, ComparedReplicas sides) {
+    public MerkleComparison(Ports ports, ComparedReplicas replicas) {
         this.ports = ports;
-        this.sides = sides;
+        this.replicas = replicas;
     }
 
     /** The share of the partition that may still differ, 0 to 1. */
@@ -46,13 +46,13 @@ public final class MerkleComparison {
         return suspects == null ? 1 : (double) suspects.cardinality() / leaves;
     }
 
-    public void look(Consumer<Outcome> then) {
-        sides.leaves(sums -> sums.ifPresentOrElse(found -> compare(found, then), () -> then.accept(Outcome.FAILED)));
+    public void check(Consumer<Outcome> then) {
+        replicas.leaves(sums -> sums.ifPresentOrElse(found -> compare(found, then), () -> then.accept(Outcome.FAILED)));
     }
 
     private void compare(Sums sums, Consumer<Outcome> then) {
         BitSet before = suspects;
-        BitSet differing = sums.differing(sides.isOneWay());
+        BitSet differing = sums.differing(replicas.isOneWay());
         if (before != null) {
             differing.and(before);
         }
@@ -68,7 +68,7 @@ public final class MerkleComparison {
                 Outcome outcome = differing.isEmpty() ? Outcome.DONE : Outcome.UNFINISHED;
                 then.accept(isSound ? outcome : Outcome.FAILED);
             };
-            new MerkleDescent(ports, sides, sums, differing, end, ended).resume();
+            new MerkleDescent(ports, replicas, sums, differing, end, ended).resume();
         }
     }
 }

@@ -27,7 +27,7 @@ final class MerkleDescent {
     private static final int FEW_PARTS = 4;
 
     /**
-     * Several owners may fill the other side. Each looks again after so many full leaves, and skips what has arrived.
+     * Several owners may fill the other side. Each checks again after so many full leaves, and skips what has arrived.
      */
     private static final int FILLED_LEAVES_MAX = 16;
 
@@ -35,7 +35,7 @@ final class MerkleDescent {
     private record Difference(Arc arc, boolean mayDivide, boolean isEmptyThere) {}
 
     private final Ports ports;
-    private final ComparedReplicas sides;
+    private final ComparedReplicas replicas;
     private final Sums leaves;
     private final boolean hasFullLeaves;
     private final BitSet suspects;
@@ -54,13 +54,13 @@ final class MerkleDescent {
      */
     MerkleDescent(
             Ports ports,
-            ComparedReplicas sides,
+            ComparedReplicas replicas,
             Sums leaves,
             BitSet suspects,
             Clock.Ticks end,
             Consumer<Boolean> then) {
         this.ports = ports;
-        this.sides = sides;
+        this.replicas = replicas;
         this.leaves = leaves;
         this.hasFullLeaves = leaves.filled() == leaves.parts();
         this.suspects = suspects;
@@ -70,7 +70,7 @@ final class MerkleDescent {
     }
 
     void resume() {
-        while (!hasFailed && underWay < sides.arcsAtOnce() && (!waiting.isEmpty() || beginLeaf())) {
+        while (!hasFailed && underWay < replicas.arcsAtOnce() && (!waiting.isEmpty() || beginLeaf())) {
             Difference next = waiting.pop();
             underWay++;
             if (next.mayDivide()) {
@@ -78,12 +78,12 @@ final class MerkleDescent {
                         .next(
                                 RECORDS_PER_QUESTION,
                                 0,
-                                () -> sides.parts(next.arc(), parts -> {
+                                () -> replicas.parts(next.arc(), parts -> {
                                     parts.ifPresent(sums -> divide(next, sums));
                                     ended(parts.isPresent());
                                 }));
             } else {
-                sides.reconcile(next.arc(), next.isEmptyThere(), this::ended);
+                replicas.reconcile(next.arc(), next.isEmptyThere(), this::ended);
             }
         }
         if (underWay == 0) {
@@ -113,7 +113,7 @@ final class MerkleDescent {
     }
 
     private void divide(Difference whole, Sums sums) {
-        BitSet differing = sums.differing(sides.isOneWay());
+        BitSet differing = sums.differing(replicas.isOneWay());
         int filled = sums.filled();
         boolean hasManyKeys = filled == sums.parts();
         // Parts with many keys are divided again, so they are worth it even if few of them are equal.

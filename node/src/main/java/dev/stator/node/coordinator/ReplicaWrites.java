@@ -64,7 +64,7 @@ final class ReplicaWrites {
     private final Clock.Ticks deadline;
     private final Ending ending;
     private final PutDecision decision;
-    private final FallbackAssignment standIns;
+    private final FallbackAssignment fallbacks;
     private final Map<RequestId, DiskId> sent = new HashMap<>(4);
 
     private KeyState state = KeyState.EMPTY;
@@ -84,7 +84,7 @@ final class ReplicaWrites {
                 context.settings.isSloppy(),
                 route.placement(),
                 route.view().ring().removed());
-        this.standIns = new FallbackAssignment(() -> context.fallbacks(route, key));
+        this.fallbacks = new FallbackAssignment(() -> context.fallbacks(route, key));
     }
 
     /**
@@ -196,15 +196,15 @@ final class ReplicaWrites {
     }
 
     private void askToStandIn(DiskId owner) {
-        if (standIns.hasOne(owner)) {
+        if (fallbacks.hasOne(owner)) {
             return;
         }
         if (isOnHint()
-                && !standIns.isAppointed(context.self())) { // a fallback that coordinates keeps it for one of them
-            standIns.appoint(owner, context.self());
+                && !fallbacks.isAppointed(context.self())) { // a fallback that coordinates keeps it for one of them
+            fallbacks.appoint(owner, context.self());
             return;
         }
-        DiskId fallback = standIns.appointNext(owner);
+        DiskId fallback = fallbacks.appointNext(owner);
         if (fallback != null) {
             RequestId id = context.calls.open(fallback, reply -> repliedFor(owner, fallback, reply));
             sent.put(id, fallback);
@@ -248,7 +248,7 @@ final class ReplicaWrites {
             decision.addHint(fallback);
             endIfEnough();
         } else if (!endsAsStale(reply) && !isStopped) {
-            standIns.failed(owner);
+            fallbacks.failed(owner);
             askToStandIn(owner);
         }
     }
@@ -295,10 +295,10 @@ final class ReplicaWrites {
             return;
         }
         forgetSent();
-        standIns.retry();
+        fallbacks.retry();
         for (DiskId diskId : route.placement().writers()) {
             if (!isWrittenHere(diskId) && !decision.hasKept(diskId) && !isStoodInFor(diskId)) {
-                standIns.failed(diskId);
+                fallbacks.failed(diskId);
                 if (canKeep(diskId)) { // otherwise sendAll asks
                     askToStandIn(diskId);
                 }
@@ -308,7 +308,7 @@ final class ReplicaWrites {
     }
 
     private boolean isStoodInFor(DiskId owner) {
-        DiskId fallback = standIns.of(owner);
+        DiskId fallback = fallbacks.of(owner);
         return fallback != null && decision.keepsHint(fallback);
     }
 

@@ -47,7 +47,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     private final DiskId self;
     private final int partitions;
     private final int writeQuorum;
-    private final List<ShardOnLoop> seats;
+    private final List<ShardOnLoop> shards;
     private final PeerGate peerGate;
     private final Clock clock;
     private final RingKeeper ringKeeper;
@@ -61,24 +61,24 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     private volatile SweepSeen sweep = SweepSeen.NONE;
 
     /**
-     * @param seats in the order of the shards' indexes
+     * @param shards in the order of the shards' indexes
      * @param ports of shard 0
      * @param gatedNetwork that all shards send through
      */
     public Kernel(
-            List<ShardOnLoop> seats,
+            List<ShardOnLoop> shards,
             Ports ports,
             GatedNetwork gatedNetwork,
             MembershipStart membership,
             ClusterEvents events) {
-        this.seats = List.copyOf(seats);
-        ShardConfig config = this.seats.get(0).shard().config();
+        this.shards = List.copyOf(shards);
+        ShardConfig config = this.shards.get(0).shard().config();
         this.self = config.self();
         this.partitions = config.settings().partitions();
         this.writeQuorum = config.settings().writeQuorum();
         this.clock = ports.clock();
         this.events = events;
-        this.links = new NodeLinks(this.seats, partitions, clock, this::isQuarantined);
+        this.links = new NodeLinks(this.shards, partitions, clock, this::isQuarantined);
         this.ringKeeper = new RingKeeper(self, config.settings(), ports, this::ringPublished);
         this.peerStatus =
                 new PeerStatus(self, membership, ports, ringKeeper, events, this::standingsChanged, this::cleared);
@@ -86,7 +86,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
                 ports, peerStatus.generations()::hasCompared, peerStatus.generations()::askToCompare, this::receive);
         this.sweepKeeper = new SweepKeeper(
                 peerStatus.membership(),
-                this.seats.size(),
+                this.shards.size(),
                 config.lifetimes().sweepMillis(),
                 new NotedSweep(ports, this::adoptSweep, this::sweepChanged));
         this.settling = new RingSettling(ports, this::syncShards, this::settled, this::isQuarantined);
@@ -99,29 +99,29 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
             @Override
             public void untrusted(DiskId to, Message message) {
-                on(Kernel.this.seats.get(0), () -> peerGate.send(to, message, isQuarantined()));
+                on(Kernel.this.shards.get(0), () -> peerGate.send(to, message, isQuarantined()));
             }
         });
     }
 
     public void start(Optional<RingState> persisted) {
-        for (ShardOnLoop seat : seats) {
-            Shard shard = seat.shard();
+        for (ShardOnLoop target : shards) {
+            Shard shard = target.shard();
             int index = shard.config().index();
-            seat.loop()
+            target.loop()
                     .execute(() -> shard.start(
-                            (peer, isSlow) -> on(seats.get(0), () -> peerStatus.slow(index, peer, isSlow)),
-                            drained -> on(seats.get(0), () -> sweepKeeper.drained(index, drained)),
-                            permits.of(seats.get(0), seat)));
+                            (peer, isSlow) -> on(shards.get(0), () -> peerStatus.slow(index, peer, isSlow)),
+                            drained -> on(shards.get(0), () -> sweepKeeper.drained(index, drained)),
+                            permits.of(shards.get(0), target)));
         }
-        seats.get(0).loop().execute(() -> {
+        shards.get(0).loop().execute(() -> {
             ringKeeper.start(persisted);
             peerStatus.start();
         });
     }
 
     public void limitTransfers(int most) {
-        on(seats.get(0), () -> permits.limit(most));
+        on(shards.get(0), () -> permits.limit(most));
     }
 
     /** No peer remembers more of this node than there is (PROTOCOL rule 20). */
@@ -153,8 +153,8 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
     /** A task that each shard runs once, on its loop. After the last one, {@code then} runs on shard 0's loop. */
     private Runnable afterAllShards(Runnable then) {
-        int[] left = {seats.size()}; // changed on shard 0's loop alone
-        return () -> on(seats.get(0), () -> {
+        int[] left = {shards.size()}; // changed on shard 0's loop alone
+        return () -> on(shards.get(0), () -> {
             left[0]--;
             if (left[0] == 0) {
                 then.run();
@@ -192,35 +192,36 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
     @Override
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {
-        ShardOnLoop seat = seatOf(key);
+        ShardOnLoop target = shardOf(key);
         if (isQuarantined()) {
-            on(seat, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
+            on(target, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
         } else {
-            on(seat, () -> seat.shard().get(key, timeoutMillis, then));
+            on(target, () -> target.shard().get(key, timeoutMillis, then));
         }
     }
 
     @Override
     public void keys(KeysQuery query, int timeoutMillis, Consumer<KeysOutcome> then) {
-        ShardOnLoop home = seatOf(query.from().partition());
+        ShardOnLoop home = shardOf(query.from().partition());
         if (isQuarantined()) {
             on(home, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
             return;
         }
-        Stretch.Shards shards = (question, answer) -> {
-            ShardOnLoop seat = seatOf(question.from().partition());
-            on(seat, () -> seat.shard().keys(question, stretch -> on(home, () -> answer.accept(stretch))));
+        Stretch.Shards all = (question, answer) -> {
+            ShardOnLoop target = shardOf(question.from().partition());
+            on(target, () -> target.shard().keys(question, stretch -> on(home, () -> answer.accept(stretch))));
         };
-        on(home, () -> home.shard().keys(query, timeoutMillis, shards, then));
+        on(home, () -> home.shard().keys(query, timeoutMillis, all, then));
     }
 
     @Override
     public void write(ClientWrite write, int timeoutMillis, Requester client, Consumer<WriteOutcome> then) {
-        ShardOnLoop seat = seatOf(write.key());
+        ShardOnLoop target = shardOf(write.key());
         if (isQuarantined()) {
-            on(seat, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
+            on(target, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
         } else {
-            on(seat, () -> seat.shard().write(write, timeoutMillis, new RequesterOnLoop(client, seat.loop()), then));
+            on(target, () -> target.shard()
+                    .write(write, timeoutMillis, new RequesterOnLoop(client, target.loop()), then));
         }
     }
 
@@ -229,30 +230,30 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         if (message instanceof Request request) {
             pullRingIfNewer(from, request.epoch());
             if (isTrusted(from, message)) {
-                ShardOnLoop seat = seatOf(request.key());
+                ShardOnLoop target = shardOf(request.key());
                 Clock.Ticks arrived = clock.monotonic();
-                handOver(seat, () -> seat.shard().receive(from, request, arrived));
+                handOver(target, () -> target.shard().receive(from, request, arrived));
             }
         } else if (message instanceof PartitionRequest question) {
             pullRingIfNewer(from, question.fence().epoch());
             if (isTrusted(from, message) && question.partition() < partitions) {
-                ShardOnLoop seat = seatOf(question.partition());
-                handOver(seat, () -> seat.shard().receive(from, question));
+                ShardOnLoop target = shardOf(question.partition());
+                handOver(target, () -> target.shard().receive(from, question));
             }
         } else if (message instanceof Reply reply) {
             if (reply instanceof Reply.Refused || reply instanceof Reply.NotMe) {
-                on(seats.get(0), () -> ringKeeper.pullIfNewer(from, reply));
+                on(shards.get(0), () -> ringKeeper.pullIfNewer(from, reply));
             }
             int index = reply.id().shard();
             if (isTrusted(from, message)
-                    && index < seats.size()) { // otherwise of an earlier generation with more shards
-                ShardOnLoop seat = seats.get(index);
-                handOver(seat, () -> seat.shard().receive(from, reply));
+                    && index < shards.size()) { // otherwise of an earlier generation with more shards
+                ShardOnLoop target = shards.get(index);
+                handOver(target, () -> target.shard().receive(from, reply));
             }
         } else if (message instanceof RingMessage ringMessage) {
-            on(seats.get(0), () -> ringKeeper.receive(from, ringMessage));
+            on(shards.get(0), () -> ringKeeper.receive(from, ringMessage));
         } else if (message instanceof Gossip gossip) {
-            on(seats.get(0), () -> {
+            on(shards.get(0), () -> {
                 peerStatus.receive(from, gossip);
                 peerGate.review(from);
             });
@@ -274,7 +275,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         if (isTrusted(from)) {
             return true;
         }
-        on(seats.get(0), () -> {
+        on(shards.get(0), () -> {
             ClusterView now = view;
             peerGate.receive(
                     from,
@@ -302,18 +303,18 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     private void pullRingIfNewer(DiskId from, long epoch) {
         ClusterView now = view;
         if (now == null || epoch > now.ring().epoch().number()) {
-            on(seats.get(0), () -> ringKeeper.pullIfNewer(from, epoch));
+            on(shards.get(0), () -> ringKeeper.pullIfNewer(from, epoch));
         }
     }
 
     @Override
     public void reachable(DiskId diskId, boolean reachable) {
-        on(seats.get(0), () -> peerStatus.connected(diskId, reachable));
+        on(shards.get(0), () -> peerStatus.connected(diskId, reachable));
     }
 
     /** Takes a measurement of the disk, about once a second (PROTOCOL §5). */
     public void disk(DiskUse use) {
-        on(seats.get(0), () -> peerStatus.disk(use));
+        on(shards.get(0), () -> peerStatus.disk(use));
     }
 
     @Override
@@ -325,7 +326,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     @Override
     public void adopt(RingState ring, Consumer<Adoption> then) {
         on(
-                seats.get(0),
+                shards.get(0),
                 () -> ringKeeper.adopt(ring, adoption -> {
                     if (adoption instanceof Adoption.Adopted adopted) {
                         settling.whenSettled(adopted.epoch(), () -> then.accept(adoption));
@@ -338,7 +339,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     @Override
     public TransferReport report() {
         return TransferReport.of(
-                self, settling.ring(), seats.stream().map(ShardOnLoop::shard).toList());
+                self, settling.ring(), shards.stream().map(ShardOnLoop::shard).toList());
     }
 
     @Override
@@ -356,7 +357,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
     @Override
     public void heardOfOwn(Generation later) {
-        on(seats.get(0), () -> peerStatus.heardOfOwn(later));
+        on(shards.get(0), () -> peerStatus.heardOfOwn(later));
     }
 
     /** What gossip says of each member, including this one; up to a second old. Any thread. */
@@ -373,7 +374,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
      * changed. If it is 0 on all nodes, all copies are equal, except for writes on their way.
      */
     public int treePairsDue() {
-        return seats.stream().mapToInt(seat -> seat.shard().treePairsDue()).sum();
+        return shards.stream().mapToInt(target -> target.shard().treePairsDue()).sum();
     }
 
     /** How far the proof is that old data is gone (PROTOCOL rule 14). Any thread. */
@@ -383,16 +384,16 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
     /** How far the background pass is, of all shards together. Any thread. */
     public PassProgress passProgress() {
-        return seats.stream()
-                .map(seat -> seat.shard().passProgress())
+        return shards.stream()
+                .map(target -> target.shard().passProgress())
                 .reduce(new PassProgress(1, 0, 0, 0), PassProgress::with);
     }
 
     public List<HintedFor> hints() {
         ClusterView now = view;
         Map<Integer, HintBook.Amount> byPartition = new TreeMap<>();
-        for (ShardOnLoop seat : seats) {
-            byPartition.putAll(seat.shard().hints());
+        for (ShardOnLoop target : shards) {
+            byPartition.putAll(target.shard().hints());
         }
         return now == null ? List.of() : HintedFor.of(byPartition, now, clock.monotonic());
     }
@@ -410,25 +411,25 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         return self;
     }
 
-    private ShardOnLoop seatOf(Key key) {
-        return seatOf(key.partition(partitions));
+    private ShardOnLoop shardOf(Key key) {
+        return shardOf(key.partition(partitions));
     }
 
-    private ShardOnLoop seatOf(int partition) {
-        return seats.get(partition % seats.size());
+    private ShardOnLoop shardOf(int partition) {
+        return shards.get(partition % shards.size());
     }
 
     /**
      * Runs a message's task on a shard's loop. A message about data that waits too long there is dropped (PROTOCOL rule
      * 15).
      */
-    private void handOver(ShardOnLoop seat, Runnable task) {
-        if (seat.loop().isCurrent()) {
-            seat.loop().run(task);
+    private void handOver(ShardOnLoop target, Runnable task) {
+        if (target.loop().isCurrent()) {
+            target.loop().run(task);
             return;
         }
         Clock.Ticks arrived = clock.monotonic();
-        seat.loop().execute(() -> {
+        target.loop().execute(() -> {
             if (arrived.millisUntil(clock.monotonic()) < Message.AGE_MILLIS_MAX) {
                 task.run();
             }
@@ -436,14 +437,14 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     }
 
     private void onAll(Consumer<Shard> task) {
-        seats.forEach(seat -> on(seat, () -> task.accept(seat.shard())));
+        shards.forEach(target -> on(target, () -> task.accept(target.shard())));
     }
 
-    static void on(ShardOnLoop seat, Runnable task) {
-        if (seat.loop().isCurrent()) {
-            seat.loop().run(task);
+    static void on(ShardOnLoop target, Runnable task) {
+        if (target.loop().isCurrent()) {
+            target.loop().run(task);
         } else {
-            seat.loop().execute(task);
+            target.loop().execute(task);
         }
     }
 }

@@ -22,14 +22,14 @@ import java.util.function.Consumer;
  * nor takes anything. Any thread; never blocks.
  */
 public final class NodeLinks implements LinkInbox {
-    private final List<Kernel.ShardOnLoop> seats;
+    private final List<Kernel.ShardOnLoop> shards;
     private final int partitions;
     private final Clock clock;
     private final BooleanSupplier isQuarantined;
     private volatile List<String> clusterIds = List.of();
 
-    NodeLinks(List<Kernel.ShardOnLoop> seats, int partitions, Clock clock, BooleanSupplier isQuarantined) {
-        this.seats = seats;
+    NodeLinks(List<Kernel.ShardOnLoop> shards, int partitions, Clock clock, BooleanSupplier isQuarantined) {
+        this.shards = shards;
         this.partitions = partitions;
         this.clock = clock;
         this.isQuarantined = isQuarantined;
@@ -38,8 +38,8 @@ public final class NodeLinks implements LinkInbox {
     /** Sets the linked stores. The first call precedes the kernel's start: a shard without links purges by itself. */
     public void storesChanged(List<LinkedStore> stores, LinkNetwork network) {
         clusterIds = stores.stream().map(LinkedStore::clusterId).toList();
-        for (Kernel.ShardOnLoop seat : seats) {
-            Kernel.on(seat, () -> seat.shard().links().storesChanged(stores, answeringOn(seat.loop(), network)));
+        for (Kernel.ShardOnLoop target : shards) {
+            Kernel.on(target, () -> target.shard().links().storesChanged(stores, answeringOn(target.loop(), network)));
         }
     }
 
@@ -50,15 +50,15 @@ public final class NodeLinks implements LinkInbox {
     /** The links, up to a second ago. A link is left out until all shards have it. */
     public List<LinkSeen> seen() {
         Map<String, List<LinkSeen>> byDiskId = new LinkedHashMap<>();
-        for (Kernel.ShardOnLoop seat : seats) {
-            for (LinkSeen link : seat.shard().links().seen()) {
+        for (Kernel.ShardOnLoop target : shards) {
+            for (LinkSeen link : target.shard().links().seen()) {
                 byDiskId.computeIfAbsent(link.store().clusterId(), any -> new ArrayList<>())
                         .add(link);
             }
         }
         return byDiskId.values().stream()
-                .filter(shards -> shards.size() == seats.size())
-                .flatMap(shards -> shards.stream().reduce(LinkSeen::and).stream())
+                .filter(seen -> seen.size() == shards.size())
+                .flatMap(seen -> seen.stream().reduce(LinkSeen::and).stream())
                 .toList();
     }
 
@@ -73,16 +73,16 @@ public final class NodeLinks implements LinkInbox {
                 && !states.records().isEmpty()) {
             split(clusterId, other, states, then);
         } else if (request instanceof LinkRequest.Chunk chunk) {
-            serve(chunk.key().partition(partitions) % seats.size(), clusterId, other, request, then);
+            serve(chunk.key().partition(partitions) % shards.size(), clusterId, other, request, then);
         } else {
-            serve(partition % seats.size(), clusterId, other, request, then);
+            serve(partition % shards.size(), clusterId, other, request, then);
         }
     }
 
     private void serve(int shard, String clusterId, LinkProfile other, LinkRequest request, Consumer<LinkReply> then) {
         Clock.Ticks arrived = clock.monotonic();
-        Kernel.ShardOnLoop seat = seats.get(shard);
-        Kernel.on(seat, () -> seat.shard().links().serve(clusterId, other, request, arrived, then));
+        Kernel.ShardOnLoop target = shards.get(shard);
+        Kernel.on(target, () -> target.shard().links().serve(clusterId, other, request, arrived, then));
     }
 
     private boolean isOfPartition(LinkRequest request) {
@@ -95,7 +95,7 @@ public final class NodeLinks implements LinkInbox {
         List<Reply.KeyRecord> records = states.records();
         Map<Integer, List<Integer>> placesByShard = new TreeMap<>();
         for (int i = 0; i < records.size(); i++) {
-            int shard = records.get(i).key().partition(partitions) % seats.size();
+            int shard = records.get(i).key().partition(partitions) % shards.size();
             placesByShard.computeIfAbsent(shard, any -> new ArrayList<>()).add(i);
         }
         List<LinkReply.Outcome> all = new ArrayList<>(Collections.nCopies(records.size(), LinkReply.Outcome.LATER));
@@ -108,7 +108,7 @@ public final class NodeLinks implements LinkInbox {
                     clusterId,
                     other,
                     part,
-                    reply -> Kernel.on(seats.get(0), () -> {
+                    reply -> Kernel.on(shards.get(0), () -> {
                         if (reply instanceof LinkReply.Outcomes some) {
                             for (int i = 0; i < places.size(); i++) {
                                 all.set(places.get(i), some.outcomes().get(i));

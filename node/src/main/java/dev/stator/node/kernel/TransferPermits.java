@@ -15,12 +15,13 @@ final class TransferPermits {
     }
 
     /** The permits as a shard uses them on its own loop. */
-    Transfers.Permits of(Kernel.ShardOnLoop first, Kernel.ShardOnLoop seat) {
+    Transfers.Permits of(Kernel.ShardOnLoop first, Kernel.ShardOnLoop target) {
         return new Transfers.Permits() {
             @Override
             public void ask(Runnable granted) {
                 Kernel.on(
-                        first, () -> TransferPermits.this.ask(() -> seat.loop().execute(granted)));
+                        first,
+                        () -> TransferPermits.this.ask(() -> target.loop().execute(granted)));
             }
 
             @Override

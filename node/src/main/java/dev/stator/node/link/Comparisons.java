@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *       follow, each after twice the pause: they find what the other store has lost.
  *   <li>Each part ({@link Arcs}) gets a {@link MerkleComparison}. Each owner takes them in an order of its own, so one
  *       of them sends a difference and the others find none.
- *   <li>The second look follows after {@value #SUSPICION_MILLIS} ms, since a write may be on its way.
+ *   <li>The second check follows after {@value #SUSPICION_MILLIS} ms, since a write may be on its way.
  *   <li>{@link ArcScans} sends the keys of the arcs that differ. The other store's comparison brings the rest.
  * </ol>
  *
@@ -32,12 +32,12 @@ final class Comparisons {
     private static final long PAUSE_MILLIS_MIN = 15_000;
     private static final long PAUSE_MILLIS_MAX = 900_000;
     private static final int RUNNING_MAX = 16;
-    /** A look asks all owners, and costs the budget as much as so many records. */
-    private static final int RECORDS_PER_LOOK = 8;
+    /** A check asks all owners, and costs the budget as much as so many records. */
+    private static final int RECORDS_PER_CHECK = 8;
     /** The time since which a routine pass is due: it adds nothing to the lag until it fails or finds keys. */
     private static final long ROUTINE = Long.MAX_VALUE;
 
-    private record RunningComparison(LinkedReplicas sides, MerkleComparison comparison, long notBefore) {}
+    private record RunningComparison(LinkedReplicas replicas, MerkleComparison comparison, long notBefore) {}
 
     private final LinkContext context;
     private final Destination destination;
@@ -78,22 +78,25 @@ final class Comparisons {
 
     /** Since when the oldest comparison is due; {@link Long#MAX_VALUE} without any. */
     long dueSince() {
-        return Stream.of(wanted.values().stream(), due.values().stream(), looks().map(look -> look.sides()
-                        .since()))
+        return Stream.of(
+                        wanted.values().stream(),
+                        due.values().stream(),
+                        comparisons().map(job -> job.replicas().since()))
                 .flatMap(times -> times)
                 .reduce(Long.MAX_VALUE, Math::min);
     }
 
-    private Stream<RunningComparison> looks() {
+    private Stream<RunningComparison> comparisons() {
         return Stream.concat(suspicions.stream(), running.stream());
     }
 
     /** How many partitions' worth of keys are still to be compared and sent, without routine passes. */
     double partitionsLeft() {
         Map<Integer, Double> parts = new HashMap<>();
-        looks().filter(look -> look.sides().since() != ROUTINE)
-                .forEach(look ->
-                        parts.merge(look.sides().part(), look.comparison().shareLeft(), Math::max));
+        comparisons()
+                .filter(job -> job.replicas().since() != ROUTINE)
+                .forEach(job ->
+                        parts.merge(job.replicas().part(), job.comparison().shareLeft(), Math::max));
         due.forEach((part, since) -> parts.merge(part, since == ROUTINE ? 0.0 : 1.0, Math::max));
         return parts.values().stream().mapToDouble(left -> left).sum() / arcs().partsPerPartition();
     }
@@ -104,7 +107,7 @@ final class Comparisons {
             passedAt = context.now();
             pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
             Set<Integer> begun =
-                    looks().map(look -> look.sides().ownPartition()).collect(Collectors.toSet());
+                    comparisons().map(job -> job.replicas().ownPartition()).collect(Collectors.toSet());
             context.settings
                     .partitionsOfShard()
                     .filter(partition -> !begun.contains(partition))
@@ -132,9 +135,10 @@ final class Comparisons {
                 run(suspicions.remove());
             } else if (!due.isEmpty()) {
                 Map.Entry<Integer, Long> next = due.entrySet().iterator().next();
-                LinkedReplicas sides = new LinkedReplicas(context, destination, scans, next.getKey(), next.getValue());
-                due.remove(sides.part());
-                run(new RunningComparison(sides, new MerkleComparison(context.ports, sides), 0));
+                LinkedReplicas replicas =
+                        new LinkedReplicas(context, destination, scans, next.getKey(), next.getValue());
+                due.remove(replicas.part());
+                run(new RunningComparison(replicas, new MerkleComparison(context.ports, replicas), 0));
             } else {
                 return;
             }
@@ -142,21 +146,21 @@ final class Comparisons {
     }
 
     /** After a failure the next tick goes on. */
-    private void run(RunningComparison look) {
-        running.add(look);
-        look.comparison().look(outcome -> {
+    private void run(RunningComparison job) {
+        running.add(job);
+        job.comparison().check(outcome -> {
             if (outcome == MerkleComparison.Outcome.FAILED) {
-                running.remove(look);
-                want(look.sides().ownPartition(), Math.min(look.sides().since(), context.now()));
+                running.remove(job);
+                want(job.replicas().ownPartition(), Math.min(job.replicas().since(), context.now()));
                 return;
             }
-            context.pace.next(RECORDS_PER_LOOK, 0, () -> {
-                running.remove(look);
+            context.pace.next(RECORDS_PER_CHECK, 0, () -> {
+                running.remove(job);
                 if (outcome == MerkleComparison.Outcome.SUSPECT) {
                     suspicions.add(
-                            new RunningComparison(look.sides(), look.comparison(), context.now() + SUSPICION_MILLIS));
+                            new RunningComparison(job.replicas(), job.comparison(), context.now() + SUSPICION_MILLIS));
                 } else if (outcome == MerkleComparison.Outcome.UNFINISHED) {
-                    suspicions.addFirst(look);
+                    suspicions.addFirst(job);
                 }
                 resume();
             });

@@ -53,7 +53,7 @@ final class KeySender {
 
     private final LinkContext context;
     private final Destination destination;
-    private final DropListener forgetting;
+    private final DropListener onDrop;
     private final KeyQueue queue;
     private final KeyQueue retries;
     private final KeyQueue large;
@@ -63,10 +63,10 @@ final class KeySender {
     private long sentBytes;
     private boolean isGathering;
 
-    KeySender(LinkContext context, Destination destination, DropListener forgetting) {
+    KeySender(LinkContext context, Destination destination, DropListener onDrop) {
         this.context = context;
         this.destination = destination;
-        this.forgetting = forgetting;
+        this.onDrop = onDrop;
         this.queue = new KeyQueue(QUEUE_BYTES_MAX / context.settings.shards());
         this.retries = new KeyQueue(RETRY_BYTES_MAX / context.settings.shards());
         this.large = new KeyQueue(LARGE_BYTES_MAX / context.settings.shards());
@@ -113,7 +113,7 @@ final class KeySender {
 
     private void add(KeyQueue to, Waiting one) {
         if (one.failures() >= ATTEMPTS_MAX && destination.mayForget() || !to.add(one)) {
-            forgetting.forgotten(one.key().partition(context.settings.partitions()), one.since());
+            onDrop.forgotten(one.key().partition(context.settings.partitions()), one.since());
         }
     }
 

@@ -15,13 +15,13 @@ final class OwnStore implements Destination {
 
     private final LinkContext context;
     private final ChunkBuffers chunks;
-    private final LinkedWriteQueue arrivals;
+    private final LinkedWriteQueue queue;
     private final KeySender sender;
 
     OwnStore(LinkContext context) {
         this.context = context;
         this.chunks = new ChunkBuffers(CHUNKS_BYTES_MAX / context.settings.shards());
-        this.arrivals = new LinkedWriteQueue(context);
+        this.queue = new LinkedWriteQueue(context);
         this.sender = new KeySender(context, this, (partition, since) -> {}); // the next round sends the key again
     }
 
@@ -33,7 +33,7 @@ final class OwnStore implements Destination {
         } else if (request instanceof LinkRequest.States states) {
             List<Reply.KeyRecord> records =
                     states.records().stream().map(chunks::completed).toList();
-            arrivals.add(records, arrived, states.isBacklog() ? paced(records, then) : then);
+            queue.add(records, arrived, states.isBacklog() ? paced(records, then) : then);
 
         } else if (request instanceof LinkRequest.Tombstones tombstones) {
             OwnerAnswers.tombstones(context, tombstones, then);

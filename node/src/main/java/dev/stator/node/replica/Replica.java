@@ -69,7 +69,7 @@ public final class Replica {
     private final Clock clock;
     private final Telemetry telemetry;
     private final ByteBudget copies;
-    private final PartitionGate entrance;
+    private final PartitionGate gate;
     private final Deque<Held> held = new ArrayDeque<>();
     private Consumer<Key> handoffReport = key -> {};
     private @Nullable ClusterView view;
@@ -82,7 +82,7 @@ public final class Replica {
             HintBook hints,
             Versioning versioning,
             Ports ports,
-            PartitionGate entrance) {
+            PartitionGate gate) {
         this.self = self;
         this.isBuffered = isBuffered;
         this.records = records;
@@ -91,7 +91,7 @@ public final class Replica {
         this.clock = ports.clock();
         this.telemetry = ports.telemetry();
         this.copies = ports.copies();
-        this.entrance = entrance;
+        this.gate = gate;
     }
 
     /** {@code to} learns the key of each record that a node changes which does not own it, as by hinted handoff. */
@@ -139,7 +139,7 @@ public final class Replica {
         } else if (request instanceof Request.Write write) {
             if (!placement.writers().contains(self)) {
                 refuse(request, Reply.Reason.NOT_OWNER, answer);
-            } else if (entrance.isClosed(now.ring().partitionOf(request.key()))) {
+            } else if (gate.isClosed(now.ring().partitionOf(request.key()))) {
                 hold(request, answer);
             } else {
                 merge(write, write.state(), records, isUsed, answer);
@@ -238,7 +238,7 @@ public final class Replica {
         ClusterView now = view;
         if (now == null
                 || !now.placementOf(key).writers().contains(self)
-                || entrance.isClosed(now.ring().partitionOf(key))) {
+                || gate.isClosed(now.ring().partitionOf(key))) {
             then.accept(false);
             return;
         }

@@ -79,8 +79,8 @@ class MerkleComparisonTest {
             }
         });
         List<MerkleComparison.Outcome> outcomes = new ArrayList<>();
-        comparison.look(outcomes::add);
-        comparison.look(outcomes::add);
+        comparison.check(outcomes::add);
+        comparison.check(outcomes::add);
         story.pass(100);
         assertThat(outcomes).containsExactly(MerkleComparison.Outcome.SUSPECT, MerkleComparison.Outcome.DONE);
     }

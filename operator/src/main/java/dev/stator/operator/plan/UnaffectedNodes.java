@@ -40,7 +40,7 @@ public final class UnaffectedNodes {
         if (isWhole || members.size() < NODES_MIN) {
             return Set.of();
         }
-        Set<String> bystanders = new HashSet<>();
+        Set<String> unaffected = new HashSet<>();
         for (Member member : members) {
             NodeReport report = recent.get(member.name());
             if (report != null
@@ -49,10 +49,10 @@ public final class UnaffectedNodes {
                     && !moving.contains(member.id())
                     && report.diskId().equals(member.id())
                     && hasSettled(report, ring)) {
-                bystanders.add(member.name());
+                unaffected.add(member.name());
             }
         }
-        return bystanders;
+        return unaffected;
     }
 
     private static boolean hasSettled(NodeReport report, RingState ring) {

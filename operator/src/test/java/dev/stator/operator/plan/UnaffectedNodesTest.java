@@ -74,10 +74,10 @@ class UnaffectedNodesTest {
     }
 
     private List<String> asked(RingState ring) {
-        Set<String> bystanders = UnaffectedNodes.of(ring, ready, scene.seen().reports());
+        Set<String> unaffected = UnaffectedNodes.of(ring, ready, scene.seen().reports());
         return ring.members().values().stream()
                 .map(Member::name)
-                .filter(name -> !bystanders.contains(name))
+                .filter(name -> !unaffected.contains(name))
                 .toList();
     }
 }

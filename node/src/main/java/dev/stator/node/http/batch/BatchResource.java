@@ -25,10 +25,10 @@ public final class BatchResource {
     /** What all batches of a node share. */
     public record BatchContext(KeyResource keys, ExchangeHandler.Budgets budgets, int maxValueBytes) {}
 
-    private final BatchContext means;
+    private final BatchContext context;
 
-    public BatchResource(BatchContext means) {
-        this.means = means;
+    public BatchResource(BatchContext context) {
+        this.context = context;
     }
 
     /** On the loop of the request. */
@@ -40,8 +40,9 @@ public final class BatchResource {
         KeyResource.requireNoEncoding(headers, "a batch takes no Content-Encoding: send it uncompressed");
         byte[] body = request.body();
         Checksums.verify(headers, body);
-        BatchRun.BatchOptions terms = new BatchRun.BatchOptions(timeout, client, RequestOptions.isRetry(headers));
-        new BatchRun(means, terms, request.loop(), then).start(body);
+        BatchRun.BatchOptions batchOptions =
+                new BatchRun.BatchOptions(timeout, client, RequestOptions.isRetry(headers));
+        new BatchRun(context, batchOptions, request.loop(), then).start(body);
     }
 
     /** A client that relies on such a header would write something else than it means. */

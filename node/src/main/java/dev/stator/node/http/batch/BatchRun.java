@@ -47,8 +47,8 @@ public final class BatchRun {
      */
     record BatchOptions(int timeoutMillis, Requester client, boolean isRetry) {}
 
-    private final BatchResource.BatchContext means;
-    private final BatchOptions terms;
+    private final BatchResource.BatchContext context;
+    private final BatchOptions batchOptions;
     private final EventExecutor loop;
     private final Consumer<Answer> then;
     private final long startedNanos = System.nanoTime();
@@ -65,21 +65,21 @@ public final class BatchRun {
     private boolean isAnswered;
 
     /** @param then gets the answer, on the loop */
-    BatchRun(BatchResource.BatchContext means, BatchOptions terms, EventExecutor loop, Consumer<Answer> then) {
-        this.means = means;
-        this.terms = terms;
+    BatchRun(BatchResource.BatchContext context, BatchOptions batchOptions, EventExecutor loop, Consumer<Answer> then) {
+        this.context = context;
+        this.batchOptions = batchOptions;
         this.loop = loop;
         this.then = then;
     }
 
     void start(byte[] body) {
-        guarded(() -> read(new BatchReader(body, means.keys())));
+        guarded(() -> read(new BatchReader(body, context.keys())));
     }
 
     private void read(BatchReader reader) {
         try {
             Optional<List<BatchOperation>> all = reader.readSlice();
-            if (!means.budgets().bodies().resize(operationBytes, reader.heldBytes())) {
+            if (!context.budgets().bodies().resize(operationBytes, reader.heldBytes())) {
                 throw new Refused(Problem.overloaded("the node is shedding load: too many batch bytes are in flight"));
             }
             operationBytes = reader.heldBytes();
@@ -94,7 +94,7 @@ public final class BatchRun {
     }
 
     private void run(List<BatchOperation> operations) {
-        means.budgets().telemetry().count(Telemetry.Counter.BATCH);
+        context.budgets().telemetry().count(Telemetry.Counter.BATCH);
         Map<Key, Deque<BatchOperation>> byKey = new LinkedHashMap<>();
         for (BatchOperation operation : operations) {
             byKey.computeIfAbsent(operation.key(), key -> new ArrayDeque<>(1)).add(operation);
@@ -121,23 +121,23 @@ public final class BatchRun {
     }
 
     private Optional<String> obstacle(BatchOperation operation) {
-        if (remainingMillis() <= terms.timeoutMillis() / 10) {
+        if (remainingMillis() <= batchOptions.timeoutMillis() / 10) {
             return Optional.of("the batch was about to time out");
-        } else if (terms.client().unseenMillis().isEmpty()) {
+        } else if (batchOptions.client().unseenMillis().isEmpty()) {
             return Optional.of("the deadline of the batch had passed, or its client had cancelled it");
         }
         return isAnswerFull && operation.write().isEmpty() ? Optional.of(answerIsFull()) : Optional.empty();
     }
 
     private int remainingMillis() {
-        return terms.timeoutMillis() - (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
+        return batchOptions.timeoutMillis() - (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
     }
 
     private void begin(Deque<BatchOperation> ofKey) {
         BatchOperation operation = ofKey.element();
         int timeout = Math.max(1, remainingMillis());
         if (operation.write().isEmpty()) {
-            means.keys()
+            context.keys()
                     .read(
                             new Target.OfKey(operation.key(), Optional.empty(), ""),
                             operation.headers(),
@@ -147,17 +147,17 @@ public final class BatchRun {
         }
         ClientWrite write = operation.write().get();
         Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, BatchResult.of(answer)));
-        if (write.bytes().length > means.maxValueBytes()) {
+        if (write.bytes().length > context.maxValueBytes()) {
             written.accept(Problem.of(
                             413,
                             "value-too-large",
-                            "a value may have at most " + means.maxValueBytes() + " bytes, this one has "
+                            "a value may have at most " + context.maxValueBytes() + " bytes, this one has "
                                     + write.bytes().length)
                     .ofWrite()
                     .answer());
         } else {
-            boolean isRetry = operation.isRetry() || terms.isRetry();
-            means.keys().write(write, operation.headers(), isRetry, timeout, terms.client(), written);
+            boolean isRetry = operation.isRetry() || batchOptions.isRetry();
+            context.keys().write(write, operation.headers(), isRetry, timeout, batchOptions.client(), written);
         }
     }
 
@@ -174,7 +174,7 @@ public final class BatchRun {
             running--;
             skip(ofKey, answerIsFull());
             proceed();
-        } else if (means.budgets().answers().resize(versionBytes, bytes)) {
+        } else if (context.budgets().answers().resize(versionBytes, bytes)) {
             versionBytes = bytes;
             ended(ofKey, answer, result);
         } else {
@@ -216,7 +216,7 @@ public final class BatchRun {
     }
 
     private JsonText notRun(String reason) {
-        means.budgets().telemetry().count(Telemetry.Counter.BATCH_OPERATION_NOT_RUN);
+        context.budgets().telemetry().count(Telemetry.Counter.BATCH_OPERATION_NOT_RUN);
         return BatchResult.of(Problem.of(503, "not-run", "the operation was not run, send it again: " + reason)
                 .ofWrite()
                 .answer());
@@ -224,8 +224,8 @@ public final class BatchRun {
 
     private void answer(Answer answer) {
         isAnswered = true;
-        means.budgets().bodies().give(operationBytes);
-        means.budgets().answers().give(versionBytes);
+        context.budgets().bodies().give(operationBytes);
+        context.budgets().answers().give(versionBytes);
         then.accept(answer);
     }
 
@@ -241,7 +241,7 @@ public final class BatchRun {
                 step.run();
             }
         } catch (RuntimeException bug) {
-            Answer failure = means.keys().failed(true, bug);
+            Answer failure = context.keys().failed(true, bug);
             if (!isAnswered) {
                 answer(failure);
             }
