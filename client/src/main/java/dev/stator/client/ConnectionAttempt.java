@@ -138,8 +138,8 @@ final class ConnectionAttempt {
 
     /** Netty 4.1 compares no host names unless it is told to. */
     private SslHandler handshake(Channel fresh) {
-        SslHandler handshake = means.tls().newHandler(fresh.alloc(), node.host(), node.port());
-        handshake.setHandshakeTimeoutMillis(means.clock().forNetty(HANDSHAKE_MILLIS_MAX));
+        SslHandler handshake = setup.tls().newHandler(fresh.alloc(), node.host(), node.port());
+        handshake.setHandshakeTimeoutMillis(setup.clock().forNetty(HANDSHAKE_MILLIS_MAX));
         SSLParameters parameters = handshake.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         handshake.engine().setSSLParameters(parameters);

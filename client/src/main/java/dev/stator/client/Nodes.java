@@ -89,7 +89,7 @@ final class Nodes {
         if (holds.isEmpty()) {
             return Optional.empty();
         }
-        long now = means.clock().nanos();
+        long now = setup.clock().nanos();
         holds.values().removeIf(hold -> now - hold.until() >= 0);
         return Optional.ofNullable(holds.get(node));
     }
@@ -131,7 +131,7 @@ final class Nodes {
             return;
         }
         Runnable probe = () -> probe(node, Math.min(PROBE_MILLIS_MAX, 2 * millis));
-        var unused = means.clock().schedule(loop, probe, TimeUnit.MILLISECONDS.toNanos(millis));
+        var unused = setup.clock().schedule(loop, probe, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     private void probe(Address node, long nextMillis) {

@@ -49,7 +49,7 @@ class ConnectionsTest {
                 new HostNames(host -> addresses("127.0.0.1"), Runnable::run),
                 SslContextBuilder.forClient().build(),
                 opened.clock());
-        Nodes nodes = new Nodes(new Routing(List.of(node)), means, 4);
+        Nodes nodes = new Nodes(new Routing(List.of(node)), setup, 4);
         for (EmbeddedChannel channel : List.of(first, second)) {
             Exchange exchange = channel.pipeline().get(Exchange.class);
             nodes.to(node)

@@ -3,9 +3,9 @@ package dev.stator.ring;
 import java.util.HexFormat;
 
 /**
- * The identity of one store, which is one data directory: 128 random bits that are created with it and kept in it. A
- * node with an empty disk is a new store, even under the same name (PROTOCOL §3). StoreIds are ordered, so that
- * collections of them iterate in the same order everywhere.
+ * The identity of a node's data directory, {@code storeId} in JSON: 128 random bits that are created with it and kept
+ * in it. Rings and messages name a node by it, so a node with an empty disk is a new member, even under the same name
+ * (PROTOCOL §3). Disk IDs are ordered, so that collections of them iterate in the same order everywhere.
  */
 public record DiskId(long high, long low) implements Comparable<DiskId> {
 

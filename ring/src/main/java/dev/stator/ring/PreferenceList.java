@@ -3,8 +3,8 @@ package dev.stator.ring;
 import java.util.List;
 
 /**
- * The nodes to ask for one partition, in order (Dynamo §4.3): first its owners, as {@link Placement#readers()} lists
- * them, then the fallbacks, which can replace an owner that is down.
+ * The nodes that a coordinator may ask for one partition, in order (Dynamo §4.3): first its owners, as {@link
+ * Placement#readers()} lists them, then the fallbacks, which stand in for owners in a sloppy quorum.
  *
  * <p>A walk along the ring finds the fallbacks: the owners of the next partition, then of the one after, each node
  * once. So every partition has its own fallbacks, and a dead node's writes spread over all others. Active members that

@@ -12,8 +12,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring at one epoch: its members, and the owners of each of the Q partitions. Only the operator writes rings, or
- * the command for a local cluster; nodes pull them from each other. Immutable.
+ * The ring at one epoch: its members, and the {@link Placement} of each of the Q partitions. Nodes route each request
+ * by it ({@link PreferenceList}). Only the operator writes rings, or the command for a local cluster; nodes pull them
+ * from each other. Immutable.
  *
  * <p>{@code clusterId} names the data: a node refuses a ring of another cluster at any epoch. {@code removed} are the
  * disks that may never come back (PROTOCOL §3). Names are unique among the members that neither LEFT nor are removed:

@@ -25,7 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the owners of this shard's partitions equal, all the time (PROTOCOL §5, Dynamo §4.7):
+ * Makes replicas converge without reads: it compares the Merkle trees of a shard's partitions with those of the other
+ * owners (PROTOCOL §5, Dynamo §4.7). {@code Shard} starts it with the first view, and passes it the other owners'
+ * questions ({@link MerkleAnswers}). Timers on the shard's loop drive the rest:
  *
  * <ol>
  *   <li>{@link ExchangeSchedule} chooses the next partition and owner to compare, and the pause. One {@link
@@ -36,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>Beside it, {@link AntiEntropyPass} reads all records again, {@link DamageRepair} replaces damaged ones, and
  *       {@link Tombstones} and {@link ClockPruning} drop what is no longer needed.
  * </ol>
- *
- * One loop.
  */
 public final class AntiEntropy {
     private static final long SUSPICION_MILLIS = 500;

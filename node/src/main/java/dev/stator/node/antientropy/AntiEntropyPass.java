@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all records of this shard again and again (PROTOCOL §5, FAILURES 8 and 53):
+ * The background pass: it reads all records of a shard again and again, to check them against the Merkle trees and to
+ * find keys to purge (PROTOCOL §5, FAILURES 8 and 53). {@link AntiEntropy} runs it on the shard's loop:
  *
  * <ol>
  *   <li>It scans one partition after the other, one page at a time, and counts the leaves: {@link LeafCount}.
@@ -39,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner or
  *       the disk fills up.
  * </ol>
- *
- * One loop.
  */
 final class AntiEntropyPass {
     private static final int PAGE_ENTRIES_MAX = 1024;

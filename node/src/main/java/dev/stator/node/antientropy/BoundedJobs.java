@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Runs jobs in their order, a limited number at a time. A job may end inside the call that begins it. One loop. */
+/** Runs jobs in their order, a limited number at a time. A job may end inside the call that begins it. */
 final class BoundedJobs {
     /** A slow disk serves several reads in the time of one, and the queue of its reads keeps room for users. */
     private static final int READS_MAX = 4;

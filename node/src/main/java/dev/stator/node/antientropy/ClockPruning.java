@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *       bring the dots back. That does no harm, and the next attempt follows later.
  * </ol>
  *
- * At most {@value #AT_ONCE_MAX} keys are handled at a time. The next pass finds the others. One loop.
+ * At most {@value #AT_ONCE_MAX} keys are handled at a time. The next pass finds the others.
  */
 final class ClockPruning {
     private static final long QUIET_MILLIS = Message.AGE_MILLIS_MAX; // as in Tombstones

@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  *       elsewhere. The record is dropped, but not with W=1.
  *   <li>A failed attempt is repeated later, after other keys.
  * </ol>
- *
- * One loop.
  */
 final class DamageRepair {
     private static final int DAMAGED_MAX = 10_000;

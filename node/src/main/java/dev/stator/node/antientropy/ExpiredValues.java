@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Their purge would take days. Each value becomes an {@link ExpiryTombstone}, which the other owners get too.
  *
  * <p>A clock that is ahead would delete values too early, on all owners. So a node does nothing while its clock is off,
- * or cannot have been compared: just after its start, or while most owners are out of reach. One loop.
+ * or cannot have been compared: just after its start, or while most owners are out of reach.
  */
 final class ExpiredValues {
     /** After this time, gossip has compared the clock with those of other nodes. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers other owners' questions about Merkle trees from applied records, if both nodes have the same placement and
- * reads ask this one (PROTOCOL §5). Unreadable data is refused. One loop.
+ * reads ask this one (PROTOCOL §5). Unreadable data is refused.
  */
 final class MerkleAnswers {
     private static final int PAGE_KEYS_MAX = 512;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+/** Computes the root of a Merkle tree, and the sums by which two owners find their differing keys. Pure. */
 final class MerkleDiff {
     private MerkleDiff() {}
 

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The {@link MerkleComparison} of one partition with one other owner (PROTOCOL §5):
+ * One round of anti-entropy, which {@link AntiEntropy} starts: the {@link MerkleComparison} of one partition with one
+ * other owner, and a {@link KeyRepair} for each key that differs (PROTOCOL §5):
  *
  * <ol>
  *   <li>The other owner refuses each question if it has another placement.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The other owners of one partition under one placement, for the proofs of PROTOCOL rules 14 and 16. All of them must
- * answer. A silent or refusing owner, or a new ring, ends the proof. One loop.
+ * answer. A silent or refusing owner, or a new ring, ends the proof.
  */
 final class OtherOwners {
     private final AntiEntropyContext context;

@@ -29,8 +29,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Purges the old tombstones of one shard (PROTOCOL rule 14), as {@link AntiEntropyPass} finds them on its way through
- * all records:
+ * Purges the old tombstones of one shard, once it is proven that no node holds an older value (PROTOCOL rule 14).
+ * {@link AntiEntropyPass} shows it each record, and {@link PurgeDecision} chooses the record's next step:
  *
  * <ol>
  *   <li>Old tombstones are marked, and leave the Merkle tree with that write.
@@ -48,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Keys go in batches. Few batches read or ask at a time, and many wait for their second question. The pass waits
  * while there is no room for another batch. It does not wait while batches fail: the next pass finds their keys again.
- * One loop.
  */
 final class Tombstones {
     /** The pause between the two questions. No message that was under way before it remains (PROTOCOL rule 15). */

@@ -1,6 +1,7 @@
 /**
- * Makes the owners of a partition equal without reads (PROTOCOL §5): each compares its Merkle tree with the other
- * owners' in turn, and merges differences both ways. Of users' requests this package knows only how long they take.
+ * Anti-entropy: owners compare their Merkle trees and merge the keys that differ (PROTOCOL §5), and a background pass
+ * purges tombstones. Read {@link dev.stator.node.antientropy.AntiEntropy} first. Of clients' requests this package
+ * knows only how long they take.
  */
 @NullMarked
 package dev.stator.node.antientropy;

@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one partition with one other side, check by check (PROTOCOL §5, rule 26):
+ * Finds where two Merkle trees of a partition differ (PROTOCOL §5, rule 26). Anti-entropy runs it against another
+ * owner, and a link against another store; {@link ComparedReplicas} hides which.
  *
  * <ol>
  *   <li>The first check compares the leaves. Usually they are equal, and the comparison is done.
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@link MerkleDescent} then reconciles suspects for {@value #TURN_MILLIS} ms at most. It begins at a random
  *       one, so that several owners share the work.
  * </ol>
- *
- * One loop.
  */
 public final class MerkleComparison {
     public enum Outcome {

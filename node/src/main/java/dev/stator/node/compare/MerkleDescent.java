@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *       an older release. Otherwise each differing part is treated as the arc was.
  * </ol>
  *
- * The background budget pays for each question. One loop.
+ * The background budget pays for each question.
  */
 final class MerkleDescent {
     /** A question costs the budget as much as so many records. */

@@ -13,7 +13,7 @@ package dev.stator.node.coordinator;
  *   <li>It never falls below {@link #LEAST}: few requests are slow for other reasons than their number.
  * </ol>
  *
- * Pure; one loop.
+ * Pure.
  */
 final class AdmissionLimit {
     enum Kind {

@@ -27,7 +27,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Serves users' requests for the keys of one shard (PROTOCOL §2):
+ * Admits clients' requests for the keys of one shard, or sheds them, and starts an operation for each (PROTOCOL §2).
+ * {@code Shard} calls it on its loop, also with the writes that other nodes forward:
  *
  * <ol>
  *   <li>Every node coordinates gets: {@link ReadOperation}.
@@ -36,8 +37,6 @@ import java.util.function.Consumer;
  *   <li>If no owner is in reach and quorums are sloppy, the first fallback coordinates, and keeps the state as a hint.
  *   <li>If a replica has a newer ring, the operation starts again once that ring is here, within its deadline.
  * </ol>
- *
- * One loop.
  */
 public final class Coordinator {
     private static final int HEARD_MAX = 1024;

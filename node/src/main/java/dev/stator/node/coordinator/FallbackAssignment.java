@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which fallback keeps a write for which owner. Each owner has one fallback at a time, and each fallback replaces one
- * owner. A fallback that failed is not asked again before {@link #retry}. Pure; one loop.
+ * owner. A fallback that failed is not asked again before {@link #retry}. Pure.
  */
 final class FallbackAssignment {
     private final Supplier<Iterator<DiskId>> fallbacks;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The nodes that seem to be out of reach are asked at the end.
  * </ol>
  *
- * Pure; one loop.
+ * Pure.
  */
 final class ForwardDecision {
     /** @param asFallback whether it is to coordinate without being an owner */

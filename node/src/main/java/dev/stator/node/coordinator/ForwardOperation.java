@@ -23,7 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write at a node that does not coordinate it (PROTOCOL rule 8). The targets, in this order:
+ * Passes a write to a node that may coordinate it, and returns that node's outcome (PROTOCOL rule 8). {@link
+ * Coordinator} starts it if this node does not own the key or cannot coordinate. The targets come from the preference
+ * list:
  *
  * <ol>
  *   <li>the owners in reach, the nearest first;

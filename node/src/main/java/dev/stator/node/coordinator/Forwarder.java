@@ -8,7 +8,7 @@ import dev.stator.node.port.Requester;
 import dev.stator.ring.DiskId;
 import java.util.OptionalLong;
 
-/** The node that has forwarded a write, as the coordinator sees it: it waits as long as its client does. One loop. */
+/** The node that has forwarded a write, as the coordinator sees it: it waits as long as its client does. */
 final class Forwarder implements Requester {
     private final OperationContext context;
     private final DiskId diskId;

@@ -13,8 +13,7 @@ import java.util.Set;
 
 /**
  * Collects owners' answers to one read until R of them have answered. It then knows the answer, and which owners need
- * repair (Dynamo §4.5). An error is no answer, and "not found" counts only from an owner (PROTOCOL rule 10). Pure; one
- * loop.
+ * repair (Dynamo §4.5). An error is no answer, and "not found" counts only from an owner (PROTOCOL rule 10). Pure.
  */
 final class GetDecision {
     private final int required;

@@ -6,7 +6,7 @@ import dev.stator.node.version.KeyState;
 
 /**
  * The memory that one get holds for large values, out of the node's {@link ByteBudget}. If there is no room, the get
- * must end. One loop.
+ * must end.
  */
 final class HeldBytes {
     private final ByteBudget budget;

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What every operation of a shard works with: ports, records, and the present view of the cluster. One loop. */
+/** What every operation of a shard works with: ports, records, and the present view of the cluster. */
 final class OperationContext {
     /** How many hedge times a put waits for a slow owner. */
     private static final int PATIENCE = 10;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *       well does not return every few seconds.
  * </ol>
  *
- * Reads and writes are judged apart, since a write waits for a disk. One loop.
+ * Reads and writes are judged apart, since a write waits for a disk.
  */
 public final class PeerPaces {
     private static final int SAMPLES_MIN = 16;

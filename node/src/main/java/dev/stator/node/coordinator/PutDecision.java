@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * Counts the nodes that hold a write durably, until the write may be acknowledged: W of the owners, and during a move W
  * of the new owners too (PROTOCOL rule 9, §3). With sloppy quorums, a node with a hint counts for an owner in each set
- * that it is not part of. Removed owners cannot hold the write, so the old set may need fewer. Pure; one loop.
+ * that it is not part of. Removed owners cannot hold the write, so the old set may need fewer. Pure.
  */
 final class PutDecision {
     private final int required;

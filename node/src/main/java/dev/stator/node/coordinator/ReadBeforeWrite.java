@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks other nodes what they know of a key, before a write is decided (PROTOCOL §1, rules 18 and 36):
+ * The first phase of a {@link WriteOperation}: it asks other nodes which versions of the key they know, so that a write
+ * without a context can replace these, and a condition can be checked (PROTOCOL §1, rules 18 and 36):
  *
  * <ol>
  *   <li>If owners have been full, the fallbacks are asked for their hints first.
@@ -22,8 +23,6 @@ import java.util.Map;
  *       silent.
  *   <li>If owners are slow, a write without a condition goes on with the answers that it has.
  * </ol>
- *
- * One loop.
  */
 final class ReadBeforeWrite {
     /** The operation that asks. It stops the asking when it goes on. */

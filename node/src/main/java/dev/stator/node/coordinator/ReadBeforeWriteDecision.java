@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects what other owners know, before a put without a context or with a condition (PROTOCOL §1, rule 18), and
  * the hints for full owners (rule 36). The coordinator's own record is not among the answers, since it is read when the
- * key is taken. Pure; one loop.
+ * key is taken. Pure.
  */
 final class ReadBeforeWriteDecision {
     private final int wanted;

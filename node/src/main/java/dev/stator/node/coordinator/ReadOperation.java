@@ -24,7 +24,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One get (PROTOCOL §2):
+ * One get at its coordinator: a quorum read with read repair (PROTOCOL §2). {@link Coordinator} starts it, each owner's
+ * {@code Replica} answers, and {@link GetDecision} merges the answers:
  *
  * <ol>
  *   <li>If owners have been full, the fallbacks are asked for their hints first. If one of them is silent, all owners

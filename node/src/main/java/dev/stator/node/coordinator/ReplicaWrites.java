@@ -21,7 +21,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one state to its owners (PROTOCOL §2, rules 5 and 9):
+ * Replicates the new state of a key until a write quorum holds it (PROTOCOL §2, rules 5 and 9). {@link WriteOperation}
+ * starts it once the write is decided. Each other owner receives the state in its {@link
+ * dev.stator.node.replica.Replica}, and {@link PutDecision} counts the acknowledgements:
  *
  * <ol>
  *   <li>The state is written here. Once its batch is applied, and during the fsync, it goes to the other owners, with

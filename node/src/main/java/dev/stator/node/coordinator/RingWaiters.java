@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Operations that start again once a newer ring is here than the one they used. One loop. */
+/** Operations that start again once a newer ring is here than the one they used. */
 final class RingWaiters {
     private final List<Runnable> waiting = new ArrayList<>();
     private @Nullable RingEpoch newest;

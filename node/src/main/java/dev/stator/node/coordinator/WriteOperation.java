@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or delete at its coordinator (PROTOCOL §2):
+ * One put or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation} if
+ * this node is the fallback. Replies and timers then drive it through its phases:
  *
  * <ol>
  *   <li>ASKING: with fewer than W nodes in reach the write is rejected. A write without a context, or with a condition,

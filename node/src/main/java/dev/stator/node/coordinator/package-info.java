@@ -1,10 +1,7 @@
 /**
- * Coordinates users' requests: {@link dev.stator.node.coordinator.Coordinator} drives pure decisions ({@link
- * dev.stator.node.coordinator.GetDecision}, {@link dev.stator.node.coordinator.PutDecision}, {@link
- * dev.stator.node.coordinator.ReadBeforeWriteDecision}, {@link dev.stator.node.coordinator.WriteDecision}, {@link
- * dev.stator.node.coordinator.ForwardDecision}) through ports (PROTOCOL §1, §2).
- *
- * <p>This package knows no HTTP, and not how messages travel or how other nodes serve them.
+ * Runs clients' gets and puts against a quorum of replicas (PROTOCOL §1, §2). Read {@link
+ * dev.stator.node.coordinator.Coordinator} first: it starts an operation for each request, and the operations follow
+ * pure decisions. This package knows no HTTP, and not how messages travel.
  */
 @NullMarked
 package dev.stator.node.coordinator;

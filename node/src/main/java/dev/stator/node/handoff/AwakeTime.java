@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * How long this node has been awake in all its generations, in units of {@code unitMillis}. Hints expire by it, so no
  * clock that can be set has a say (FAILURES 84). A restart loses at most one unit, which lets hints live longer. All
- * shards write the same note, since they are awake together. One loop.
+ * shards write the same note, since they are awake together.
  */
 final class AwakeTime {
     private static final String NOTE = "handoff.awake";

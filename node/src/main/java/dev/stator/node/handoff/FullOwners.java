@@ -37,8 +37,6 @@ import org.jspecify.annotations.Nullable;
  *       node that is down.
  *   <li>A note on disk says whether any partition is behind. After a restart all partitions then are, with no witness.
  * </ol>
- *
- * One loop.
  */
 public final class FullOwners {
     /**

@@ -26,7 +26,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the hints of one shard to the owners (PROTOCOL §5):
+ * Hinted handoff: delivers the hints in a shard's {@link HintBook} to the owners that missed these writes (PROTOCOL §5,
+ * Dynamo §4.6). {@code Shard} starts it, and a timer on the shard's loop drives it:
  *
  * <ol>
  *   <li>Each pass goes through the partitions with hints, one page at a time.
@@ -37,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>After a pass that delivered a hint, the next one begins at once. Otherwise the pause grows each time, until a
  *       node comes back or the ring changes.
  * </ol>
- *
- * One loop.
  */
 public final class Handoff {
     private static final long TICK_MILLIS = 500;

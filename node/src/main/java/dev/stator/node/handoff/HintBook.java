@@ -25,8 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hints of one shard: one record per key in a table of its own, merged and durable like any other record, and their
- * number per partition.
+ * The hints of one shard: writes that this node keeps for unreachable owners, as a fallback in a sloppy quorum. {@code
+ * Replica} adds them, and {@link Handoff} delivers them. A hint is one record per key in a table of its own, merged and
+ * durable like any other. One loop, except for {@link #shown}.
  *
  * <ol>
  *   <li>After a start the table is counted first. Until then no hint is taken in or dropped. An unreadable hint counts
@@ -37,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  *       BEST_EFFORT once W owners hold the same state. A merge makes it COUNTED again (PROTOCOL §5).
  *   <li>Each hint names the sweep number of its oldest part, and {@link HintDrain} counts them (PROTOCOL rule 14).
  * </ol>
- *
- * One loop, except for {@link #shown}.
  */
 public final class HintBook {
     /**

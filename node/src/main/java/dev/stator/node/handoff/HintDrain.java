@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *       request or repair still holds older data in memory. A loop that stood still forgets nothing meanwhile.
  * </ol>
  *
- * Pure; one loop.
+ * Pure.
  */
 final class HintDrain {
     /** How long a sent message may be on its way. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drops hints that have been BEST_EFFORT for long enough (PROTOCOL §5): W owners have the write, and repair the others.
  * A COUNTED hint never expires. Whenever another unit of {@link AwakeTime} is full, this goes through the whole book,
- * one page at a time. One loop.
+ * one page at a time.
  */
 final class HintExpiry {
     /** A hint expires after more units than this: 3 hours by default. */

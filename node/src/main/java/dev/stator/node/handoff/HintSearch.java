@@ -29,7 +29,7 @@ import java.util.function.Function;
  * </ol>
  *
  * Owners are asked afterwards, never at the same time: a hint could reach an owner after its answer, and be gone before
- * the fallback's. One loop.
+ * the fallback's.
  */
 final class HintSearch {
     /** @param ownShard answers the questions to this node */

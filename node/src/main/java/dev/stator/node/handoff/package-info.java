@@ -1,6 +1,4 @@
-/**
- * Hints: states of keys that this node keeps for owners out of reach, and their delivery (Dynamo §4.6, PROTOCOL §5).
- */
+/** Hinted handoff: a fallback keeps writes for unreachable owners, and delivers them later (PROTOCOL §5). */
 @NullMarked
 package dev.stator.node.handoff;
 

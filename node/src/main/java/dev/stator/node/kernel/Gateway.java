@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Users' requests to this node, whichever nodes own the key. Any thread may call. {@code then} runs once, on the loop
- * of the key's shard, by the deadline at the latest; if the caller is on that loop, it may run inside the call. {@code
- * then} must not throw: an exception on that loop ends the node.
+ * The entry of clients' requests into the {@link Kernel}, which implements it. The HTTP resources call it, on any
+ * thread and whichever nodes own the key. {@code then} runs once, on the loop of the key's shard, by the deadline at
+ * the latest, and perhaps inside the call. It must not throw: an exception on that loop ends the node.
  */
 public interface Gateway {
     void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then);

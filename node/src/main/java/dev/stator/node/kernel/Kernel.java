@@ -38,8 +38,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: its shards, each on its loop, and the ring on shard 0's loop. Each event from outside moves to its loop,
- * with one hop at most. Any thread may call; no method blocks.
+ * A node without its sockets, disk and threads, so that the simulator can run it too. The adapters call it with each
+ * event from outside, on any thread, and it moves the event to the right loop without blocking. A client's request
+ * ({@link Gateway}) and a peer's message ({@link Inbox}) go to the {@link Shard} of their partition. Rings ({@link
+ * RingKeeper}) and gossip ({@link PeerStatus}) go to shard 0's loop, from where every shard gets each new {@link
+ * ClusterView}.
  */
 public final class Kernel implements Gateway, Inbox, RingControl, GenerationControl {
     public record ShardOnLoop(Shard shard, Loop loop) {}

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the newest ring that this node has heard of (PROTOCOL §3, §4):
+ * Keeps the newest ring that this node has heard of (PROTOCOL §3, §4). {@link Kernel} calls it on shard 0's loop with
+ * each ring from the operator or a peer. The shards' {@link dev.stator.node.transfer.Transfers} then do their part of
+ * the ring's moves, and {@link RingSettling} finds out when the node may report the ring as settled.
  *
  * <ol>
  *   <li>A ring of another cluster, another N or another Q is refused, and so is an older one.
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>A node that hears of a newer epoch asks for the ring. To a node that announces an older one it sends its own.
  *   <li>If two rings have one epoch, neither is known to be right: the node keeps its own, and warns.
  * </ol>
- *
- * On shard 0's loop.
  */
 public final class RingKeeper {
     /** How many members a node tells of a new ring. The cost for one node must not grow with the cluster. */

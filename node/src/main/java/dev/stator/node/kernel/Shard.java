@@ -55,8 +55,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a node that owns every {@code count}-th partition, with its own coordinator, replica and records. Only
- * its loop calls it, and it never blocks. Shards of one node share no changing state except their memory budgets.
+ * The share of a node that one event loop runs: every {@code count}-th partition, with its own instance of each
+ * protocol. {@link Kernel} calls it on that loop, and it never blocks. A client's get or put goes to the {@link
+ * Coordinator}, a peer's read or write to the {@link Replica}, a request for a page of a move to {@link Transfers}, and
+ * one about a Merkle tree to {@link AntiEntropy}. Shards of one node share no changing state except their memory
+ * budgets.
  */
 public final class Shard {
     /** Gets, on the shard's loop, each peer that becomes slow or recovers. */

@@ -1,10 +1,7 @@
 /**
- * One node, made of the protocol packages, with one loop per shard. The same kernel runs in production and in the
+ * Joins the protocol packages to one node, with one event loop per shard. Read {@link dev.stator.node.kernel.Kernel}
+ * first. This package knows no Netty, no RocksDB and no threads, so the same code runs in production and in the
  * simulator.
- *
- * <p>This package knows no Netty, no RocksDB and no threads. Adapters use its interfaces: {@link
- * dev.stator.node.kernel.Gateway} for users' requests, {@link dev.stator.node.kernel.Inbox} for other nodes' messages,
- * and {@link dev.stator.node.kernel.RingControl} for the publisher of rings.
  */
 @NullMarked
 package dev.stator.node.kernel;

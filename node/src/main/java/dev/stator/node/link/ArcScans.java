@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the records of differing arcs to a sender, page by page: no faster than that sends them, and within the
- * background budget. One scan runs at a time, since a page may hold the largest value. One loop.
+ * background budget. One scan runs at a time, since a page may hold the largest value.
  */
 final class ArcScans {
     private static final int PAGE_KEYS_MAX = 256;

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Collects the chunks of large states in memory (PROTOCOL rule 32). Chunks change no record: they supply the bytes for
- * an equal state that arrives later, so their age does not matter to rule 15. One loop.
+ * an equal state that arrives later, so their age does not matter to rule 15.
  */
 final class ChunkBuffers {
     private record Name(Key key, long digest) {}

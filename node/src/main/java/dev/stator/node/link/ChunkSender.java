@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *       have sent it meanwhile. A key that has changed goes back to the {@link KeySender}.
  * </ol>
  *
- * A chunk is as large as the link carries in about half a second. One loop.
+ * A chunk is as large as the link carries in about half a second.
  */
 final class ChunkSender {
     private static final int CHUNK_BYTES_MIN = 32 << 10;

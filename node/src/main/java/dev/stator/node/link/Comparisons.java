@@ -24,8 +24,6 @@ import java.util.stream.Stream;
  *   <li>The second check follows after {@value #SUSPICION_MILLIS} ms, since a write may be on its way.
  *   <li>{@link ArcScans} sends the keys of the arcs that differ. The other store's comparison brings the rest.
  * </ol>
- *
- * One loop.
  */
 final class Comparisons {
     private static final long SUSPICION_MILLIS = 2_000;

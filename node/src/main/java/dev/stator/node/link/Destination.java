@@ -5,7 +5,7 @@ import dev.stator.node.message.LinkRequest;
 import dev.stator.ring.Key;
 import java.util.function.Consumer;
 
-/** A store that gets states and questions: a linked one, or in a purge this one too. One loop. */
+/** A store that gets states and questions: a linked one, or in a purge this one too. */
 interface Destination {
     /** Does the store take requests now? */
     boolean isUp();

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that wait for one store, each once, in the order of their arrival (PROTOCOL rule 23). One loop. */
+/** The keys that wait for one store, each once, in the order of their arrival (PROTOCOL rule 23). */
 final class KeyQueue {
     /** About the heap that a waiting key takes beside its bytes. */
     private static final int PER_KEY_BYTES = 160;

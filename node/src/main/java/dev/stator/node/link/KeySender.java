@@ -23,8 +23,6 @@ import java.util.stream.Stream;
  *   <li>A key that was not kept is tried again in the next second, without bytes until the other store asks for them.
  *   <li>A key that finds no room, or fails {@value #ATTEMPTS_MAX} times, is left to the comparison.
  * </ol>
- *
- * One loop.
  */
 final class KeySender {
     /** Learns of each key that will not be sent. */

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Keeps on disk since when a shard's link is behind, so that a restart does not reset the lag. Nothing is written while
- * the link keeps up. The note only adds to a lag: no promise depends on it, or on the wall clock. One loop.
+ * the link keeps up. The note only adds to a lag: no promise depends on it, or on the wall clock.
  */
 final class LagNote {
     private static final long PRECISION_MILLIS = 3_000;

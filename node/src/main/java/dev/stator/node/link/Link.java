@@ -23,8 +23,6 @@ import java.util.function.Consumer;
  *   <li>While the link is up, {@link KeySender} sends keys. Whenever it comes up, {@link Comparisons} begin anew.
  *   <li>The lag is the age of the oldest {@link Backlog}.
  * </ol>
- *
- * One loop.
  */
 final class Link implements Destination {
     private static final long PATIENCE_MILLIS = 5_000;

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What the links of a shard work with: ports, the shard's other parts, and what it sees of its store. One loop. */
+/** What the links of a shard work with: ports, the shard's other parts, and what it sees of its store. */
 final class LinkContext {
     /** How long a node waits for the owners of its own store. */
     static final int OWNERS_MILLIS = 4_000;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** This owner and a linked store, for the comparison of one part ({@link Arcs}). One loop. */
+/** This owner and a linked store, for the comparison of one part ({@link Arcs}). */
 final class LinkedReplicas implements ComparedReplicas {
     private final LinkContext context;
     private final Destination destination;

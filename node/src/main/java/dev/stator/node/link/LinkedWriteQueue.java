@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * Lets the states from linked stores take turns, so that they yield to users. While users are served, few states are
- * under way at a time; the sender sees slow answers, and sends less. One loop.
+ * under way at a time; the sender sees slow answers, and sends less.
  */
 final class LinkedWriteQueue {
     private static final long BYTES_MAX = 16 << 20; // for all shards of a node together

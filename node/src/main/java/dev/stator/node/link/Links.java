@@ -31,7 +31,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The links of one shard to other stores (PROTOCOL §6). Without any it does nothing, and has no timer. One loop. */
+/** The links of one shard to other stores (PROTOCOL §6). Without any it does nothing, and has no timer. */
 public final class Links {
     private static final long TICK_MILLIS = 1_000;
     /** An older report is that of a loop that stands still. */

@@ -8,7 +8,7 @@ import dev.stator.ring.Key;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Serves what linked stores ask of this shard. A purge asks it too, as one more of the stores. One loop. */
+/** Serves what linked stores ask of this shard. A purge asks it too, as one more of the stores. */
 final class OwnStore implements Destination {
     private static final long CHUNKS_BYTES_MAX = 32 << 20; // for all shards of a node together
     private static final long CHUNKS_IDLE_MILLIS_MAX = 20_000;

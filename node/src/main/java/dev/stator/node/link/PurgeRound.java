@@ -26,7 +26,7 @@ import java.util.function.IntConsumer;
  *       purges as an owner without links does.
  * </ol>
  *
- * A store or owner that does not answer counts as an objection. One loop.
+ * A store or owner that does not answer counts as an objection.
  */
 final class PurgeRound {
     private static final long DELIVERY_MILLIS = 2_000;

@@ -10,8 +10,6 @@ import java.util.Set;
  *   <li>All partitions are compared when a third store stops answering, or says that its own link is not up.
  *   <li>While its writes may still arrive here, one comparison follows the other for as long as records change.
  * </ol>
- *
- * One loop.
  */
 final class ThirdStores {
     private final LinkContext context;

@@ -17,8 +17,6 @@ import java.util.stream.Collectors;
  *   <li>A hint counts until W owners hold it, unless it came from an owner that has been reachable since.
  *   <li>Writes that have passed to other nodes count a little longer, until the reports of those nodes show them.
  * </ol>
- *
- * One loop.
  */
 final class UnsendableWrites {
     private static final long HANDOVER_MILLIS = 4_000;

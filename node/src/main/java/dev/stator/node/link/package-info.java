@@ -1,6 +1,6 @@
 /**
- * Sends what users write to the stores of other regions, and takes what they send (PROTOCOL §6). It knows nothing of
- * the other stores' nodes or rings, nor of addresses and certificates. Its stories are in the simulator.
+ * Replicates writes asynchronously to and from the stores of other regions (PROTOCOL §6). Each shard runs one {@code
+ * Links}. This package knows nothing of the other stores' nodes or rings, nor of addresses and certificates.
  */
 @NullMarked
 package dev.stator.node.link;

@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered. Any node
  *       answers a question for hints.
  * </ol>
- *
- * One loop.
  */
 final class KeyServer {
     private static final Storage.PageLimit SCAN = new Storage.PageLimit(512, 256 << 10);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One owner's answer to a {@link KeysRequest}, under construction. Tombstones are part of it, since other owners may
  * still have a value. It is complete at the first of these limits: the end of the partitions, the requested number of
- * records, {@value #BYTES_MAX} bytes, {@value #SCANNED_MAX} scanned records, or an unreadable record. Pure; one loop.
+ * records, {@value #BYTES_MAX} bytes, {@value #SCANNED_MAX} scanned records, or an unreadable record. Pure.
  */
 final class KeysAnswer {
     static final int SCANNED_MAX = 1 << 16;

@@ -24,8 +24,6 @@ import java.util.function.Consumer;
  *   <li>If a stretch is unknown, the page ends before it. If it would be the first one, it is asked for again until the
  *       deadline, perhaps under a newer ring.
  * </ol>
- *
- * One loop.
  */
 final class PageOperation {
     static final int BYTES_MAX = 1 << 20;

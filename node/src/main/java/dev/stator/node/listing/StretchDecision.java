@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Collects owners' answers about one stretch until R of them have answered. The merged stretch ends where
- * the shortest answer ends, so each key in it was looked up by R owners. Pure; one loop.
+ * the shortest answer ends, so each key in it was looked up by R owners. Pure.
  */
 final class StretchDecision {
     private final int required;

@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>If values are wanted, the first owner sends them, and the others send what they know without bytes. If a
  *       version then lacks its bytes, all are asked again for values.
  * </ol>
- *
- * One loop.
  */
 final class StretchOperation {
     record ListingContext(Ports ports, Calls calls, KeyServer server, FullOwners fullOwners, int readQuorum) {}

@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * How far this node's clock is off, by the times in members' answers to probes (PROTOCOL rule 17): it is wrong if it
  * differs by more than 250 ms from the median of itself and at least two members heard within a minute. So only the
- * node with the wrong clock finds it. With fewer than two others it is unclear whose clock is wrong. One loop.
+ * node with the wrong clock finds it. With fewer than two others it is unclear whose clock is wrong.
  */
 final class ClockOffsets {
     static final long OFF_MILLIS = 250;

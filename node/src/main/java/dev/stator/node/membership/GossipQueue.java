@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /**
  * The news to pass on: the latest record of each member. Records that were sent least come first, and among those the
  * newest. Each record is sent a limited number of times, and a message has room for a limited number of bytes. So more
- * news does not cost more traffic; it only takes longer. One loop.
+ * news does not cost more traffic; it only takes longer.
  */
 final class GossipQueue {
     /** The most bytes of a record on the wire without host name and accusers, for numbers of usual size. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Sends gossip. Every message begins with this node's own record. If the receiver is believed to be in another state
- * than it says, that record follows, and then some news. One loop.
+ * than it says, that record follows, and then some news.
  */
 final class GossipSender {
     private final GossipContext context;

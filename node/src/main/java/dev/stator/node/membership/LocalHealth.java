@@ -2,7 +2,7 @@ package dev.stator.node.membership;
 
 /**
  * How far this node may trust its own observations (the local health multiplier of Lifeguard). The more signs there are
- * that the trouble is here, the longer it waits for answers and the less often it probes. One loop.
+ * that the trouble is here, the longer it waits for answers and the less often it probes.
  */
 final class LocalHealth {
     private static final int WORST = 8;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** How each member stands, by its state, its connection and its speed. Reports changes. One loop. */
+/** How each member stands, by its state, its connection and its speed. Reports changes. */
 final class MemberStandings {
     private final MemberTable table;
     private final Consumer<Map<DiskId, Standing>> listener;

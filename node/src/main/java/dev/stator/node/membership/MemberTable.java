@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds what this node believes of each member of the ring. A member without news has the record {@link
  * MemberRecord#unheard}. The table ignores all news of nodes that left or were removed. Of those that left it still
- * remembers the groups, since their disks may come back (PROTOCOL rule 20). One loop.
+ * remembers the groups, since their disks may come back (PROTOCOL rule 20).
  */
 final class MemberTable {
     private Roster roster = Roster.EMPTY;

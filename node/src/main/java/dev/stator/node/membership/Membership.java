@@ -24,7 +24,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * This node's part in gossip (SWIM, DSN 2002, with Lifeguard, 2017; PROTOCOL §4):
+ * The failure detector: this node's part in SWIM gossip (DSN 2002, with Lifeguard, 2017; PROTOCOL §4). {@code
+ * PeerStatus} passes it each gossip message and ring, and its results reach the shards as a {@code ClusterView}:
  *
  * <ol>
  *   <li>Each period one of the {@link Contacts} is probed ({@link Probes}), directly and then through others. If it

@@ -5,7 +5,7 @@ import dev.stator.node.port.Randomness;
 /**
  * The order of probes: each member once per cycle, and each cycle in another order, so that no member waits long and no
  * two nodes probe in step (SWIM §4.3). A cycle steps through the roster by a stride without a common divisor with its
- * size, so the order needs no list. One loop.
+ * size, so the order needs no list.
  */
 final class ProbeOrder {
     private final Randomness randomness;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * A member that is asked to probe always answers, with ack or nack. If the nacks are missing too, the trouble is likely
- * here (Lifeguard). All times are multiplied by {@link LocalHealth}. One loop.
+ * here (Lifeguard). All times are multiplied by {@link LocalHealth}.
  */
 final class Probes {
     private static final int URGENT_MAX = 64;

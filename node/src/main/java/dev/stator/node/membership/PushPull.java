@@ -19,7 +19,7 @@ import java.util.Map;
  *   <li>This node takes the newer records, and sends back those that the other member lacks.
  * </ol>
  *
- * Two equal tables of any size cost a kilobyte. A table far behind catches up at some kilobytes per period. One loop.
+ * Two equal tables of any size cost a kilobyte. A table far behind catches up at some kilobytes per period.
  */
 final class PushPull {
     private final GossipContext context;

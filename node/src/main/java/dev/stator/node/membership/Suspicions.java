@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Since when this node has suspected which members, and for how long it will: the more members have found the same, the
- * shorter (Lifeguard). One loop.
+ * shorter (Lifeguard).
  */
 final class Suspicions {
     private record Open(MemberRecord record, Clock.Ticks since, long graceMillis) {}

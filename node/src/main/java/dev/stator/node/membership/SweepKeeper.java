@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * This node's part in the sweep (PROTOCOL rule 14), on shard 0's loop:
+ * Keeps this node's sweep number, by which all members prove that no old hint or message is left, so that tombstones
+ * can be purged (PROTOCOL rule 14). {@code Kernel} runs it on shard 0's loop, and gossip carries the numbers:
  *
  * <ol>
  *   <li>A number is adopted on disk first, then by all shards, and only then reported. So a shard's number is never

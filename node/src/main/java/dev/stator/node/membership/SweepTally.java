@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Counts how many members have reached which sweep number. Members share few numbers, so the least and the largest are
- * found fast in large clusters too. One loop.
+ * found fast in large clusters too.
  */
 final class SweepTally {
     private final NavigableMap<Long, Integer> adopted = new TreeMap<>();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Other writes need no memory, since a later page shows them.
  * </ol>
  *
- * If a leaf has an unreadable record, or had one that was overwritten, the count gives no result for it. One loop.
+ * If a leaf has an unreadable record, or had one that was overwritten, the count gives no result for it.
  */
 public final class LeafCount {
     /** If more keys than this are written while one page is read, their leaves get no result. */

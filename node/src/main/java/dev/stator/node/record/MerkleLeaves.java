@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sums of the leaves of this shard's Merkle trees (PROTOCOL §5), including writes that are not applied yet:
+ * The leaves of a shard's Merkle trees, each the sum of its records' hashes (PROTOCOL §5). {@link Records} updates them
+ * on the shard's loop with every write, so they include writes that are not applied yet:
  *
  * <ol>
  *   <li>The sums of a partition are read from disk before its first write. Until then, takers of its keys wait.
@@ -33,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>Memory holds at most {@value #PARTITIONS_MAX} partitions. A partition with writes that are not applied yet
  *       stays.
  * </ol>
- *
- * One loop.
  */
 public final class MerkleLeaves implements RecordCompanion {
     private static final int PARTITIONS_MAX = 4096; // of 2 KiB each

@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one shard, read and changed by one loop (PROTOCOL rule 4):
+ * The read-modify-write of one shard's keys, over the node's {@link Storage} (PROTOCOL rule 4). The coordinator and the
+ * replica call it on the shard's loop. A write is <i>pending</i> at first, <i>applied</i> once the database shows it,
+ * and <i>durable</i> after the fsync of its {@code GroupCommit}:
  *
  * <ol>
  *   <li>{@link #read} gives the newest applied record, never one whose batch is not applied yet.

@@ -17,8 +17,6 @@ import dev.stator.node.version.AgeLimits;
  *   <li>The horizon moves in steps of a tenth of the lifetime, at the same moments on all nodes, so that tombstones
  *       leave the owners' trees at about the same time.
  * </ol>
- *
- * One loop.
  */
 public final class TombstoneHorizon {
     private static final int STEPS = 10;

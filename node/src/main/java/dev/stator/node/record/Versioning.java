@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Names the versions that one shard makes: with dots that say what they have seen ({@link DotVersioning}), or, in
- * LastWriteWins stores, with stamps that say when they were made ({@link StampVersioning}). One loop.
+ * LastWriteWins stores, with stamps that say when they were made ({@link StampVersioning}).
  */
 public interface Versioning {
     long incarnation();

@@ -1,8 +1,6 @@
 /**
- * Serialised read-modify-write of keys (PROTOCOL rules 1 to 4): the {@link dev.stator.node.record.Records} of a shard,
- * with pending writes and a bounded cache, and the {@link dev.stator.node.record.DotVersioning} that name new versions.
- *
- * <p>This package knows no other nodes, no quorums and no ring. Coordinators and replicas build on it.
+ * The serialised read-modify-write of keys (PROTOCOL rules 1 to 4), on which coordinators and replicas build. Read
+ * {@link dev.stator.node.record.Records} first. This package knows no other nodes, no quorums and no ring.
  */
 @NullMarked
 package dev.stator.node.record;

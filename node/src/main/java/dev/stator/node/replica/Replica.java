@@ -30,7 +30,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shard's replica (PROTOCOL §2, and the fence of §3):
+ * Serves what coordinators ask of an owner or a fallback: reads, writes and hints (PROTOCOL §2, and the fence of §3).
+ * {@code Shard} calls it on its loop with each such request. Hinted handoff, repairs and moves also write through it,
+ * so each state from another node is merged into the {@link Records} in the same way:
  *
  * <ol>
  *   <li>A request under an older ring is served if its partition has the same placement, else refused as STALE_EPOCH. A
@@ -46,8 +48,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>A late write is dropped. While too many bytes wait for the disk, further writes are refused as BUSY.
  *   <li>A full disk takes only tombstones and merges that shrink, and continues to serve reads.
  * </ol>
- *
- * One loop.
  */
 public final class Replica {
     private static final int HELD_MAX = 1024;

@@ -1,8 +1,4 @@
-/**
- * Serves other nodes' reads, asks and writes from this node's records, under the fence of the ring (PROTOCOL §1 to §3).
- *
- * <p>This package knows nothing of quorums.
- */
+/** The owner's side of a get or put: serves coordinators from this node's records. It knows nothing of quorums. */
 @NullMarked
 package dev.stator.node.replica;
 

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the queued writes of all shards into one batch and one fsync (PROTOCOL §2), in a pipeline of two threads:
+ * Makes the writes of all shards durable with one batch and one fsync (PROTOCOL §2). Each shard's {@link RocksStorage}
+ * queues its writes here once per turn of its loop, and a pipeline of two threads takes them to the disk:
  *
  * <ol>
  *   <li>Loops add their batches to one queue, without a lock, and wake the commit thread if it sleeps.

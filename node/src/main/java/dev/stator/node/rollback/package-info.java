@@ -1,8 +1,7 @@
 /**
- * A node whose disk went back in time (PROTOCOL rule 20). {@link dev.stator.node.rollback.RollbackGuard} decides
- * whether the node may serve. {@link dev.stator.node.rollback.GatedNetwork} and {@link
- * dev.stator.node.rollback.PeerGate} keep its messages about data back until other nodes have compared what they
- * remember of it.
+ * Quarantine after a disk rollback (PROTOCOL rule 20). {@link dev.stator.node.rollback.RollbackGuard} decides whether
+ * the node may serve. {@code GatedNetwork} and {@code PeerGate} hold its messages about data back until its peers have
+ * compared what they remember of it.
  */
 @NullMarked
 package dev.stator.node.rollback;

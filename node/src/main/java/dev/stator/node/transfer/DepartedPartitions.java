@@ -15,7 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops the data of partitions that this node neither owns nor joins (PROTOCOL §3):
+ * The last step of a move: it drops the data of partitions that this node neither owns nor joins (PROTOCOL §3). {@link
+ * Transfers} passes it each view and each settled ring, on the shard's loop:
  *
  * <ol>
  *   <li>The node must have settled a ring that says so.
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>The decision is made in the same turn of the loop as the write. If a partition comes back, its old data is
  *       dropped before any is copied.
  * </ol>
- *
- * One loop.
  */
 final class DepartedPartitions {
     private static final long IDLE_MILLIS = 1_000;

@@ -27,7 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies one partition to this node, its joining owner, under one placement version (PROTOCOL §3):
+ * Copies one partition to this node, its joining owner, from the {@link PageServer} of a present owner (PROTOCOL §3).
+ * {@link Transfers} starts it on the shard's loop while the move is JOINT, and ends it if the placement changes:
  *
  * <ol>
  *   <li>The leaving owner gives all of its records, page by page. If that owner is removed, N-W+1 of the other owners
@@ -38,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>When all is copied, the {@link KeptHints} of the partition must cost no write a copy. Then all is synced, and
  *       the partition is noted as filled.
  * </ol>
- *
- * One loop.
  */
 final class IncomingTransfer {
     record TransferContext(Ports ports, Calls calls, LocalRecords records, int partitions, int writeQuorum) {}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The hints of one partition that its joining owner keeps (PROTOCOL §3). A hint may be one of the W copies of a write,
  * and another one may be with the owner that leaves. So before the partition is filled, W owners must hold each hint
  * that is here now, or the leaving owner must lack it: then the write keeps as many copies as it has. Later hints do
- * not matter. One loop.
+ * not matter.
  */
 final class KeptHints {
     private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 1 << 20);

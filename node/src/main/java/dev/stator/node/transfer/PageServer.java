@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the records of a partition to its joining owner (PROTOCOL §3):
+ * The sending end of a move: it answers each request of a joining owner's {@link IncomingTransfer} with the next
+ * records of the partition (PROTOCOL §3). {@link Transfers} calls it on the shard's loop:
  *
  * <ol>
  *   <li>This node must have settled a ring with the joint placement. Before that it may take writes that the joining
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  *   <li>An unreadable record ends the page before it. If it would begin the page, it is repaired first. It is never
  *       left out.
  * </ol>
- *
- * One loop.
  */
 final class PageServer {
     private static final int PAGE_BYTES_MAX = 1 << 20;

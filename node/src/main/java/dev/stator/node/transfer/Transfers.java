@@ -21,15 +21,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one shard that move to or from this node (PROTOCOL §3). A partition that this node joins has four
- * stages:
+ * Carries out the moves of one shard's partitions to and from this node (PROTOCOL §3). {@code Shard} passes it each new
+ * ring. Its {@link #report} reaches the operator in a {@code TransferReport}, and lets {@code MovePhases} take the move
+ * to its next phase. A partition that this node joins has four stages:
  *
  * <pre>
  * ENTERING  The node reads its note. If it has not begun under this placement version, it drops its older data of the
  *           partition, in one batch with a new note. Requests for the partition wait until then.
  * WAITING   Few partitions are copied at a time, and none while the disk fills up.
  * COPYING   See {@link IncomingTransfer}.
- * FILLED    All data is here and durable. The planner waits for this.
+ * FILLED    All data is here and durable. The move's next phase waits for this.
  * </pre>
  *
  * A new placement version begins again. As an owner, this node gives pages to joining owners ({@link PageServer}), and

@@ -1,9 +1,7 @@
 /**
- * Moves the replica of a partition from one owner to another while users go on (PROTOCOL §3): the joining owner copies
- * all records page by page, and the old owner drops its data after the move.
- *
- * <p>This package knows nothing of the planner of moves, or of merging records: it uses the ring and {@link
- * dev.stator.node.transfer.LocalRecords}. Its stories are tests of the package {@code kernel}, since a move needs whole
+ * A node's part in a move (PROTOCOL §3): the joining owner copies a partition page by page while clients read and
+ * write, and the old owner drops it afterwards. Read {@link dev.stator.node.transfer.Transfers} first. This package
+ * does not decide moves; {@link dev.stator.ring.change} does. Its tests are in {@code kernel}, since a move needs whole
  * nodes.
  */
 @NullMarked

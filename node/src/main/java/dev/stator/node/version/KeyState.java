@@ -8,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one node knows of a key (PROTOCOL §1): the dots that it has heard of, the live versions among them, and the
- * writes behind the newest replaced ones. A known dot that is not live has been replaced; an unknown dot has not been
- * seen.
+ * The versions of a key at one replica, under a dotted version vector (PROTOCOL §1): the dots that it has heard of, the
+ * live versions among them, and the writes behind the newest replaced ones. A known dot that is not live has been
+ * replaced; an unknown dot has not been seen. Coordinators make new states, and replicas {@link #merge} them.
  *
  * <p>In a LastWriteWins store a state is a <i>register</i> (PROTOCOL rule 17): one version under a stamp, and nothing
  * else. Of two registers the later one is kept.

@@ -1,9 +1,7 @@
 /**
- * The versions of a key and how they merge (PROTOCOL §1): {@link dev.stator.node.version.Dot dots}, {@link
- * dev.stator.node.version.KeyState key states}, and the {@link dev.stator.node.version.CausalContext contexts} that
- * clients carry.
- *
- * <p>This package has pure values. It knows no clock, no chance, no replica and no quorum.
+ * Dotted version vectors (PROTOCOL §1): a {@code Dot} names a version, a {@code KeyState} holds the versions of a key
+ * and merges them, and a {@code CausalContext} is what a client has seen. All are pure values, which know no clock, no
+ * replica and no quorum.
  */
 @NullMarked
 package dev.stator.node.version;

@@ -18,7 +18,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node sees of the cluster: the ring, and how the other nodes stand. Immutable.
+ * What this node sees of the cluster: the ring, and which nodes are alive, reachable, slow or full. The protocols route
+ * by it. It is immutable: {@code Kernel} gives all shards a new one after each change.
  *
  * @param exceptions the standing of each node that is not {@link Standing#GOOD}: few, also in a large cluster
  * @param isClockOff whether this node's clock is too far from the others' to stamp writes (PROTOCOL rule 17)

@@ -26,7 +26,8 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The ring API of the internode port, for callers with the operator's certificate. Errors are problem+json.
+ * The ring API of the internode port, which the operator's {@code RingPublisher} calls with the operator's certificate.
+ * A published ring goes through {@link RingControl} to the {@code RingKeeper}. Errors are problem+json.
  *
  * <ul>
  *   <li>{@code GET /v1/ring} returns the node's ring, encoded by {@link RingStateCodec}.

@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * All decisions about one store at one moment.
+ * All decisions about one store at one moment, as a pure function of the resource and the {@link Observed} state. Each
+ * {@code ReconcilePass} calls {@link #decide} and carries out the result. Moves begin in {@link RingDecision}.
  *
  * @param refused the reason why the operator may change nothing, or could not
  * @param sizes nodes per pool

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Takes at most one step that disturbs nodes: carries out an annotation, or publishes a ring, or replaces pods. */
+/**
+ * Takes at most one step of a {@link StorePlan} that disturbs nodes, in each {@link ReconcilePass}: it carries out an
+ * annotation, or records a new ring and sends it to the nodes' {@code RingApi}, or replaces pods.
+ */
 final class DisruptiveStep {
     private static final Hold KEPT = Hold.waiting(
             "KeptByDisruptionBudget",

@@ -57,8 +57,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one store, and takes the steps that follow. {@link #reconcile} lists them. A step that finds that the others
- * cannot follow ends the pass with {@link EarlyEnd}.
+ * One reconciliation of one store, which {@link StoreReconciler} runs: {@link Observer} reads the state, {@link
+ * StorePlan} decides, the pass writes the objects, {@link DisruptiveStep} publishes a ring or replaces pods, and the
+ * status comes last. A step that finds that the others cannot follow ends the pass with {@link EarlyEnd}.
  */
 final class ReconcilePass {
     /**

@@ -43,8 +43,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The framework calls this class whenever a store or one of its objects has changed, and when a pass has asked for it.
- * Events carry no information: each pass reads the state itself.
+ * The operator's controller. The framework calls it whenever a store or one of its objects has changed, or a pass has
+ * asked for it, and it runs one {@link ReconcilePass}. Events carry no information: each pass reads the state itself.
  */
 @ControllerConfiguration(name = "keyvaluestore", triggerReconcilerOnAllEvents = true) // also for deleted stores
 public final class StoreReconciler implements Reconciler<KeyValueStore> {

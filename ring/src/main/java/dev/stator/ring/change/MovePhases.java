@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes a move to its next phase when reports prove that this is safe (PROTOCOL §3).
+ * Takes a move to its next phase when the nodes' reports prove that this is safe (PROTOCOL §3). {@link NewMoves} begins
+ * a move as JOINT, in which the new owner copies the partition, and {@link NextRing} calls this in each later decision.
  *
  * <pre>
  * JOINT      → READ_NEW     the new owner has settled the ring and has filled all its partitions

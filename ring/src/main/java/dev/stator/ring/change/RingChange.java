@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The next step of a ring change. */
+/**
+ * The next step of rebalancing. The operator's {@code RingDecision} and the local cluster's {@code RingDriver} call
+ * {@link #next} until it returns {@link Done}, and publish each ring that it returns. {@link NextRing} makes the
+ * decision.
+ */
 public sealed interface RingChange {
 
     /** A move that has just begun does not wait longer than this for a node that does not answer. */

@@ -35,9 +35,6 @@
  *       has moved.
  * </ul>
  *
- * <p>The operator asks where its {@code RingDecision} finds that all nodes have the recorded ring, and where a member
- * reports another disk ID. The local cluster asks in a loop of its supervisor.
- *
  * <p>This package knows nothing of time, of how reports are fetched, or of how a ring is recorded and published.
  */
 @NullMarked

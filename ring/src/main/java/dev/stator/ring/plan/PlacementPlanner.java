@@ -9,8 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Plans which nodes own which partitions (Dynamo §6.2's third strategy, with the owners chosen instead of walked to).
- * Pure: equal requests give equal plans on every machine, for any order of the nodes.
+ * Plans which nodes should own which partitions (Dynamo §6.2's third strategy, with the owners chosen instead of walked
+ * to). It is called for the first ring, and by {@code NextRing}, which turns the difference to the present ring into
+ * moves. Pure: equal requests give equal plans on every machine, for any order of the nodes.
  *
  * <ol>
  *   <li>{@link ZoneLimits}: how many owners of a partition each zone may and must have. A host has one at most.

@@ -32,7 +32,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code /v1/keys/{key}} (docs/API.md): translates requests for the gateway, and outcomes to answers. Any thread. */
+/**
+ * The resource {@code /v1/keys/{key}} (docs/API.md), where a get, put or delete enters a node. {@code Router} calls it
+ * with a whole request. It passes that to the {@link Gateway}, and turns the outcome into the answer. Any thread.
+ */
 public final class KeyResource {
     private static final Logger log = LoggerFactory.getLogger(KeyResource.class);
     private static final int CONTENT_TYPE_MAX = 1024;

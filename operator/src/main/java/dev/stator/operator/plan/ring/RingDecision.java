@@ -27,7 +27,8 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Decides which ring comes next, and which nodes need the recorded one (PROTOCOL §3).
+ * Decides which ring comes next, and which nodes need the recorded one (PROTOCOL §3). {@code StorePlan} calls it in
+ * each pass, and {@code DisruptiveStep} publishes the result.
  *
  * <ol>
  *   <li>Nodes hold a newer ring than the recorded one, another one of its epoch, or any ring while none is recorded.
