@@ -101,8 +101,8 @@ class CloneIT {
     }
 
     /**
-     * Writes for longer than a process counts as just started. A process that has just started would take the next life
-     * instead of ending.
+     * Writes for longer than a process counts as just started. A process that has just started would take the next
+     * generation instead of ending.
      */
     private static void writeWhileStarting(Crowd crowd, Tally tally) throws Exception {
         long until = System.nanoTime() + STARTING_NANOS;

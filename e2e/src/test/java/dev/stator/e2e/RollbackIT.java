@@ -67,7 +67,7 @@ class RollbackIT {
             assertAll(user, "second");
             putAll(user, "third");
             assertAll(user, "third");
-            cluster.signal(BACK, "KILL"); // the node has stored the doubt on its disk
+            cluster.signal(BACK, "KILL"); // the node has stored the quarantine on its disk
             Eventually.within(30, "the restart of the node, still in doubt")
                     .ignoreExceptions()
                     .until(() -> cluster.statusOf(BACK).has("inDoubt"));
@@ -91,7 +91,7 @@ class RollbackIT {
         }
     }
 
-    /** The node with the newest disk is not in doubt: no other node remembers later writes of it. */
+    /** The node with the newest disk is not quarantined: no other node remembers later writes of it. */
     @Tag("long")
     @Test
     void nodesWithOlderDisksKeepTheirDataUntilAHumanAcceptsTheLoss() throws Exception {

@@ -52,7 +52,7 @@ class RollbackAcceptanceTest {
         assertThat(ends).hasSize(1);
     }
 
-    /** A stored acceptance would apply to a later doubt, which no person has seen. */
+    /** A stored acceptance would apply to a later quarantine, which no person has seen. */
     @Test
     void acceptanceForANodeThatIsNotInQuarantineIsRefused() {
         assertThat(accept(directory.diskId(), false)).isEqualTo(new Acceptance.Refused("this node is not quarantined"));

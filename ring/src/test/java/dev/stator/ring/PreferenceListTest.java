@@ -86,7 +86,7 @@ class PreferenceListTest {
         }
         List<Placement> table = new ArrayList<>();
         for (int p = 0; p < 1 << 14; p++) {
-            // strides that share no factor with the 9,000 stores; the last thousand own nothing
+            // strides that share no factor with the 9,000 nodes; the last thousand own nothing
             table.add(stable(
                     new DiskId(7, p * 7L % 9_000),
                     new DiskId(7, (p * 7L + 1) % 9_000),

@@ -24,7 +24,7 @@ class PutDecisionTest {
                 for (int acks = 0; acks < 1 << (factor + 1); acks++) {
                     PutDecision decision = new PutDecision(required, false, Placement.stable(1, owners), Set.of());
                     int ownersAcked = 0;
-                    for (int diskId = 0; diskId <= factor; diskId++) { // the last store owns nothing
+                    for (int diskId = 0; diskId <= factor; diskId++) { // the last node owns nothing
                         if ((acks >> diskId & 1) == 1) {
                             decision.add(new DiskId(1, diskId));
                             decision.add(new DiskId(1, diskId));

@@ -184,7 +184,7 @@ public final class Story {
         nodes.values().forEach(Node::restart);
     }
 
-    /** Lets owners compare their hash trees from now on. */
+    /** Lets owners compare their Merkle trees from now on. */
     void compareTrees() {
         comparesTrees = true;
     }
@@ -356,7 +356,7 @@ public final class Story {
                     new BackgroundPace(this, new AdaptiveBudget(this, 1, 50)));
         }
 
-        /** Starts a new life over the same disk. */
+        /** Starts a new generation over the same disk. */
         void restart() {
             generation++;
             settled = 0;
@@ -364,7 +364,7 @@ public final class Story {
             ring.ifPresent(this::see);
         }
 
-        /** Starts a new life without a ring, as in doubt. */
+        /** Starts a new generation without a ring, as in quarantine. */
         void restartWithoutRing() {
             ring = Optional.empty();
             restart();
@@ -715,7 +715,7 @@ public final class Story {
 
         @Override
         public long bits() {
-            return 0xA0_0000L + generations; // each life has another actor, and all runs are equal
+            return 0xA0_0000L + generations; // each generation has another actor, and all runs are equal
         }
 
         @Override

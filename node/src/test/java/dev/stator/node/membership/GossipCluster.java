@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Members that gossip, and nothing else: the real code of this package over a simulated network, in virtual time. One
  * seed decides everything. Messages take 1 to 20 ms, and may get lost. A member can stand still, be cut off, end, and
- * begin a new life. If it hears of a newer ring, it asks for it over the same network.
+ * begin a new generation. If it hears of a newer ring, it asks for it over the same network.
  */
 final class GossipCluster {
     private static final Endpoint ENDPOINT = new Endpoint("cart-std-1234.cart-nodes.default.svc", 8443, 7000);
@@ -84,7 +84,7 @@ final class GossipCluster {
     }
 
     /**
-     * All members begin within one period and already know each other's lives, as in a cluster that has run for a
+     * All members begin within one period and already know each other's generations, as in a cluster that has run for a
      * while.
      */
     GossipCluster start() {

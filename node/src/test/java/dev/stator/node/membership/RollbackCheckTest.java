@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When a starting node may go on, when it is in doubt, and what it says meanwhile (PROTOCOL rule 20). */
+/** When a starting node may go on, when it is quarantined, and what it says meanwhile (PROTOCOL rule 20). */
 class RollbackCheckTest {
     private static final Generation GENERATION = new Generation(3, 3);
     private static final Generation BEFORE = new Generation(2, 2);
@@ -164,7 +164,7 @@ class RollbackCheckTest {
         assertThat(quarantine.told(GENERATION, SyncedGroups.NONE)).isEqualTo(SyncedGroups.NONE);
 
         quarantine.claim();
-        synced = 130; // for the note of its doubt, for example
+        synced = 130; // for the note of its quarantine, for example
 
         assertThat(quarantine.isSilent()).isFalse();
         assertThat(quarantine.told(GENERATION, SyncedGroups.NONE)).isEqualTo(SyncedGroups.begun(GENERATION, BORN));

@@ -48,7 +48,7 @@ class MemberRecordTest {
     }
 
     private static SyncedGroups groups(Random random) {
-        long counter = random.nextInt(3); // each life always has the same beginning
+        long counter = random.nextInt(3); // each generation always has the same beginning
         return new SyncedGroups(new Generation(counter, 0), counter, counter + random.nextInt(3), random.nextInt(4));
     }
 

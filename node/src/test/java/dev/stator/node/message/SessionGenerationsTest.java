@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** When a session is refused, and what both ends learn of later lives (PROTOCOL §4). */
+/** When a session is refused, and what both ends learn of later generations (PROTOCOL §4). */
 class SessionGenerationsTest {
     private static final Generation NONE = Generation.UNKNOWN;
     private static final Generation EARLIER = new Generation(4, 9);
@@ -27,9 +27,8 @@ class SessionGenerationsTest {
     }
 
     @Test
-    void
-            nodeWithoutAClaimedGenerationIsNotRefused() { // it is still asking its peers, or is in doubt (PROTOCOL rule
-                                                          // 20)
+    void nodeWithoutAClaimedGenerationIsNotRefused() { // it is still asking its peers, or is quarantined (PROTOCOL rule
+        // 20)
         assertThat(refusal(NONE, LATER)).isEqualTo("no");
         assertThat(news(NONE, LATER)).isEqualTo("none");
     }

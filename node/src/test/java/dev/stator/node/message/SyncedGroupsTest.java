@@ -11,7 +11,7 @@ class SyncedGroupsTest {
     private static final Generation FIRST = new Generation(1, 1);
     private static final Generation SECOND = new Generation(2, 2);
 
-    /** @param heard what others say of the node, which began its life SECOND with 50 groups */
+    /** @param heard what others say of the node, which began its generation SECOND with 50 groups */
     private record Row(SyncedGroups heard, boolean lacks) {}
 
     @Test
@@ -21,7 +21,7 @@ class SyncedGroupsTest {
                 new Row(new SyncedGroups(FIRST, 10, 50, 0), false),
                 new Row(new SyncedGroups(FIRST, 10, 51, 0), true),
                 new Row(new SyncedGroups(FIRST, 10, 20, 51), true),
-                new Row(new SyncedGroups(SECOND, 50, 90, 50), false), // a count of this life proves nothing
+                new Row(new SyncedGroups(SECOND, 50, 90, 50), false), // a count of this generation proves nothing
                 new Row(new SyncedGroups(SECOND, 50, 50, 51), true),
                 new Row(new SyncedGroups(new Generation(3, 3), 51, 51, 0), true));
 

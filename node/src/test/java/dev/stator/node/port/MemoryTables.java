@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of a store in memory, for the storages of tests. They know nothing of time, failures or durability.
+ * The tables of a node in memory, for the storages of tests. They know nothing of time, failures or durability.
  * Callers pass each batch through {@link #asRead} first, so that a table shares no objects with its writer.
  */
 public final class MemoryTables {

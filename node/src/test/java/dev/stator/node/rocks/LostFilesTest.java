@@ -20,20 +20,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A store that lost a file, or has a damaged one, is never created again. It serves with all of its data, or stops and
+ * A node that lost a file, or has a damaged one, is never created again. It serves with all of its data, or stops and
  * changes nothing.
  */
 class LostFilesTest {
     private static final int RECORDS = 60;
     private static final String WHAT_TO_DO = "docs/OPERATIONS.md, \"A node that cannot open its files\"";
 
-    /** Files that a store needs to know its data. */
+    /** Files that a node needs to know its data. */
     private static final List<String> NEEDED = List.of("store", "db/CURRENT", "db/MANIFEST-", "db/.sst");
 
     private Path store;
     private Path copy;
 
-    /** Creates a store with several starts. Its tables hold the first records, and its log the last ones. */
+    /** Creates a data directory with several starts. Its tables hold the first records, and its log the last ones. */
     @BeforeEach
     void makeStore(@TempDir Path temporary) throws IOException {
         store = temporary.resolve("store");
@@ -166,7 +166,7 @@ class LostFilesTest {
         }
     }
 
-    /** Returns the files of the store, without RocksDB's own log of events. */
+    /** Returns the files of the directory, without RocksDB's own log of events. */
     private Map<String, Integer> contents() throws IOException {
         Map<String, Integer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(copy)) {
@@ -180,7 +180,7 @@ class LostFilesTest {
         return contents;
     }
 
-    /** Copies the store, and damages the last file whose name contains the part behind the slash. */
+    /** Copies the directory, and damages the last file whose name contains the part behind the slash. */
     private Path copyWithout(String name, Damage damage) throws IOException {
         delete(copy);
         try (Stream<Path> files = Files.walk(store)) {

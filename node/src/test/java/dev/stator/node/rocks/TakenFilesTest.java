@@ -56,7 +56,7 @@ class TakenFilesTest {
         }
     }
 
-    /** A ring in the new directory would look like the rest of a store, and the next start would refuse it. */
+    /** A ring in the new directory would look like the rest of a data directory, and the next start would refuse it. */
     @Test
     void nodeWritesNothingIntoADirectoryThatHasReplacedItsOwn() throws IOException {
         run(store -> {

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests what nodes do with messages about data before peers have compared, and while this node is in doubt (PROTOCOL
+ * Tests what nodes do with messages about data before peers have compared, and while this node is quarantined (PROTOCOL
  * rule 20).
  */
 class PeerGateTest {
@@ -60,7 +60,7 @@ class PeerGateTest {
                 ports.pace());
     }
 
-    /** The fates of a message from a peer that has compared, from one that has not, and in doubt. */
+    /** The fates of a message from a peer that has compared, from one that has not, and in quarantine. */
     private record Row(
             Message message, PeerGate.Verdict compared, PeerGate.Verdict stranger, PeerGate.Verdict quarantine) {}
 

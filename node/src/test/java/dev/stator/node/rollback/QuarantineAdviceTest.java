@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * A new node may take its place only if at most W-1 owners of each of its partitions are in doubt or dead (PROTOCOL
+ * A new node may take its place only if at most W-1 owners of each of its partitions are quarantined or dead (PROTOCOL
  * rule 20).
  */
 class QuarantineAdviceTest {
@@ -29,7 +29,7 @@ class QuarantineAdviceTest {
     private static final Standing CUT = new Standing(Liveness.ALIVE, false, false, DiskState.FULL);
 
     /**
-     * Store 1 is in doubt. Partition 0 has the owners 1, 2, 3; partition 1 has 1, 4, 5; partition 2 has 3, 4, 5;
+     * Node 1 is quarantined. Partition 0 has the owners 1, 2, 3; partition 1 has 1, 4, 5; partition 2 has 3, 4, 5;
      * partition 3 has 2, 3, 4.
      */
     private record Row(int writeQuorum, List<Integer> in, Standing standing, QuarantineAdvice advice) {}

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What a node does about doubt, and what it keeps on its disk for it (PROTOCOL rule 20). */
+/** What a node does about quarantine, and what it keeps on its disk for it (PROTOCOL rule 20). */
 class RollbackGuardTest {
     private static final DiskId SELF = new DiskId(0, 1);
     private static final DiskId OTHER = new DiskId(0, 2);

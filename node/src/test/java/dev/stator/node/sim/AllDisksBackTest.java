@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * All disks of a cluster are restored from snapshots of different moments (FAILURES 94). All nodes but the one with the
- * newest snapshot are then in doubt, and that node alone is no quorum. No node drops data, and all serve again once a
- * person has accepted the loss.
+ * newest snapshot are then quarantined, and that node alone is no quorum. No node drops data, and all serve again once
+ * a person has accepted the loss.
  */
 class AllDisksBackTest {
     private static final int STORIES = 6;
@@ -117,7 +117,9 @@ class AllDisksBackTest {
             }
         }
 
-        /** Returns the expected advice. It depends on the partition of this node that has the most owners in doubt. */
+        /**
+         * Returns the expected advice. It depends on the partition of this node that has the most owners in quarantine.
+         */
         private QuarantineAdvice.Action advice(SimNode node, SimNode newest) {
             long worst = cluster.ring().placements().stream()
                     .filter(placement -> placement.owners().contains(node.id()))

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a store sends its peers exactly the versions that its disk has applied, and never "absent" after a failed
- * read (PROTOCOL rules 4 and 10, §2). This covers answers, and the versions that the store itself makes.
+ * Checks that a node sends its peers exactly the versions that its disk has applied, and never "absent" after a failed
+ * read (PROTOCOL rules 4 and 10, §2). This covers answers, and the versions that the node itself makes.
  */
 final class AppliedAnswers implements Checker {
     private record Question(SimNode asked, RequestId id) {}
@@ -65,7 +65,7 @@ final class AppliedAnswers implements Checker {
                         && sent.add(version.dot()) // later its maker may drop the partition, and get the version back
                         && !mayFlipBits(from)
                         && !applied(from, write.key()).contains(version.dot())
-                        && !isHinted(from, write.key(), version)) { // during a move a store may coordinate on a hint
+                        && !isHinted(from, write.key(), version)) { // during a move a node may coordinate on a hint
                     history.violated("a store sends only applied versions", from + " sends " + made);
                 }
             }

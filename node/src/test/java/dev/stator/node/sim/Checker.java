@@ -11,7 +11,7 @@ interface Checker {
     /**
      * A shard gives a record to its disk.
      *
-     * @param before the record that the shard gave earlier in this life, or found on the disk
+     * @param before the record that the shard gave earlier in this generation, or found on the disk
      */
     default void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {}
 

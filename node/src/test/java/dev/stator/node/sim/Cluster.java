@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes, the network between them, and the rings that they get. */
 final class Cluster {
-    /** The address of all nodes. The simulated network finds nodes by their store ids instead. */
+    /** The address of all nodes. The simulated network finds nodes by their disk IDs instead. */
     static final Endpoint ENDPOINT = new Endpoint("localhost", 1, 2);
 
     private final Swarm swarm;
@@ -102,11 +102,11 @@ final class Cluster {
     }
 
     /**
-     * Returns how many stores have had such a record since the request began. The record is on a disk now, or was
+     * Returns how many nodes have had such a record since the request began. The record is on a disk now, or was
      * perhaps on a disk that has been lost or damaged.
      */
     int copiesSince(Operation operation, Predicate<DottedSet> hasWrite) {
-        Set<DiskId> stores = new HashSet<>(); // a store with a copied disk counts once
+        Set<DiskId> stores = new HashSet<>(); // a node with a copied disk counts once
         for (SimNode node : nodes) {
             for (Table table : Table.values()) {
                 StoredRecord record = node.disk().acknowledged(table, operation.key());
@@ -136,7 +136,7 @@ final class Cluster {
     }
 
     /**
-     * Starts a new store on the machine of a lost one. No ring names the new store, and the store may know the ring or
+     * Starts a new node on the machine of a lost one. No ring names the new node, and the node may know the ring or
      * not.
      */
     void replace(SimNode lost, boolean isToldOfTheRing) {
@@ -152,7 +152,7 @@ final class Cluster {
         }
     }
 
-    /** Returns the node of a store, or the first of its two nodes if the disk was copied. */
+    /** Returns the node of a disk ID, or the first of its two nodes if the disk was copied. */
     SimNode node(DiskId id) {
         return nodes.get((int) id.low() - 1);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions within a bound,
  * without any read; the leaves of each disk are the sums over its records (PROTOCOL §5); and all nodes agree on each
- * member's state and life (PROTOCOL §4).
+ * member's state and generation (PROTOCOL §4).
  */
 final class Convergence {
     private final Cluster cluster;

@@ -15,15 +15,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs and checks stores with two processes, each on its own copy of one disk (FAILURES 6), until a person switches one
+ * Runs and checks nodes with two processes, each on its own copy of one disk (FAILURES 6), until a person switches one
  * of them off:
  *
  * <ol>
- *   <li>A process that hears of a later life of its store ends. A process with the latest life continues.
- *   <li>Soon after all faults have ended only one of both processes serves, since handshakes refuse the earlier life.
+ *   <li>A process that hears of a later generation of its node ends. A process with the latest generation continues.
+ *   <li>Soon after all faults have ended only one of both processes serves, since handshakes refuse the earlier
+ *       generation.
  * </ol>
  *
- * A peer has one connection to a store, which leads to the same process as long as it lasts.
+ * A peer has one connection to a node, which leads to the same process as long as it lasts.
  */
 final class CopiedDisks implements Checker {
     /** A process ends within this time. */
@@ -40,7 +41,7 @@ final class CopiedDisks implements Checker {
 
     private record Pair(SimNode first, SimNode second, long since) {}
 
-    /** The time at which a serving life first heard from a peer. */
+    /** The time at which a serving generation first heard from a peer. */
     private record FirstContact(int generation, long heardAt) {}
 
     private record Route(SimNode from, DiskId to) {}
@@ -79,7 +80,7 @@ final class CopiedDisks implements Checker {
         return pairs.stream().anyMatch(pair -> ended >= pair.since()) && begun <= switchedOffAt;
     }
 
-    /** Returns the process that receives this node's messages to the store. */
+    /** Returns the process that receives this node's messages to that disk ID. */
     SimNode at(SimNode from, DiskId diskId) {
         SimNode first = cluster.node(diskId);
         Pair pair = pairOf(first);
@@ -107,7 +108,7 @@ final class CopiedDisks implements Checker {
     }
 
     /**
-     * The sender ends its connection, since the store has a later life. Its next connection may lead to the other
+     * The sender ends its connection, since the node has a later generation. Its next connection may lead to the other
      * process.
      */
     void disconnect(SimNode from, SimNode to) {
@@ -124,7 +125,7 @@ final class CopiedDisks implements Checker {
         return null;
     }
 
-    /** The process has heard of a later life of its store. It ends, and starts again later. */
+    /** The process has heard of a later generation of its node. It ends, and starts again later. */
     void superseded(SimNode node, Generation own, Generation later) {
         if (pairOf(node) == null || !later.isAfter(own)) {
             cluster.history()
@@ -136,7 +137,7 @@ final class CopiedDisks implements Checker {
         node.after(1, () -> node.restart(false, chance.logarithmic(100 * MILLIS, 20 * SECONDS)));
     }
 
-    /** A starting node treats gossip about its own store as news of its past, and begins a later life. */
+    /** A starting node treats gossip about its own node as news of its past, and begins a later generation. */
     @Override
     public void onArrive(SimNode from, SimNode to, Message message) {
         if (pairOf(to) == null || !(message instanceof Gossip gossip) || !isServing(to)) {
@@ -150,7 +151,7 @@ final class CopiedDisks implements Checker {
         }
     }
 
-    /** The node hears of a life of its store, by gossip or in a handshake. */
+    /** The node hears of a generation of its node, by gossip or in a handshake. */
     void learnGeneration(SimNode node, Generation generation) {
         if (pairOf(node) == null || !isServing(node)) {
             return;
@@ -186,7 +187,7 @@ final class CopiedDisks implements Checker {
                 && node.kernel().quarantine().isEmpty();
     }
 
-    /** Switches off one process of each copied store, some time after the faults have ended. */
+    /** Switches off one process of each copied node, some time after the faults have ended. */
     void heal() {
         cluster.after(QUIET_NANOS, () -> {
             switchedOffAt = cluster.now();

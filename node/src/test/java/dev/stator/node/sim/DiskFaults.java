@@ -47,7 +47,7 @@ final class DiskFaults {
     }
 
     /**
-     * Reads of half the records of one disk fail for so long that its store misses writes and deletes (FAILURES 13).
+     * Reads of half the records of one disk fail for so long that its node misses writes and deletes (FAILURES 13).
      */
     static void failReadsForLong(Cluster cluster, Chance chance) {
         DiskTrouble trouble = chance.oneOf(cluster.remaining()).disk().trouble();

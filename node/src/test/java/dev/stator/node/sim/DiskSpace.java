@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Checks writes while disks are full (PROTOCOL §5, FAILURES 92, 96). A sloppy store with no other faults accepts each
- * write while W nodes have room. No store refuses a delete for a full disk.
+ * write while W nodes have room. No node refuses a delete for a full disk.
  */
 final class DiskSpace implements Checker {
     /** After this time all nodes know that a disk has room again: gossip takes a few periods. */

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Checks that a replica serves no request with another placement than its own, and calls a request stale only if its
- * own ring is newer (PROTOCOL §3). The same holds for owners that compare hash trees (FAILURES 52).
+ * own ring is newer (PROTOCOL §3). The same holds for owners that compare Merkle trees (FAILURES 52).
  */
 final class Fences implements Checker {
     private record Exchange(SimNode asking, SimNode asked, RequestId id) {}

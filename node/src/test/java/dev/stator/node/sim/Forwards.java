@@ -111,7 +111,7 @@ final class Forwards implements Checker {
     @Override
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
         for (Version version : after.state().live()) {
-            // a version that an earlier life lost with power may return to a record that still names its actor
+            // a version that an earlier generation lost with power may return to a record that still names its actor
             boolean isSeenFirst =
                     seen.computeIfAbsent(key, any -> new HashSet<>()).add(version.dot());
             if (isSeenFirst && version.dot().actor().equals(after.localActor())) {

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the lives that both ends of a connection name in their handshake, and ends the connection if one life is
- * over (PROTOCOL §4). This happens at the first message, and then once a second, as with the pings of real connections.
+ * Compares the generations that both ends of a connection name in their handshake, and ends the connection if one
+ * generation is over (PROTOCOL §4). This happens at the first message, and then once a second, as with the pings of
+ * real connections.
  */
 final class Handshakes {
     private static final long PING_NANOS = SECONDS;
@@ -27,11 +28,12 @@ final class Handshakes {
     }
 
     /**
-     * Returns whether the connection of an arriving message continues. Both ends learn of later lives of their stores.
+     * Returns whether the connection of an arriving message continues. Both ends learn of later generations of their
+     * nodes.
      */
     boolean continues(SimNode from, int fromGeneration, SimNode to) {
         if (!isAwake(from, fromGeneration)) {
-            return true; // the sender named its life while it ran
+            return true; // the sender named its generation while it ran
         }
         long now = cluster.now();
         Connection connection = new Connection(from, fromGeneration, to, to.generation());

@@ -114,7 +114,7 @@ final class History {
         trace.note("drop", node.index(), table == Table.RECORDS ? 0 : 1, key);
     }
 
-    /** A store drops a partition that it does not own. Checkers treat its records as absent. */
+    /** A node drops a partition that it does not own. Checkers treat its records as absent. */
     void onDropPartition(SimNode node, Span span) {
         count("partition dropped");
         trace.note("drop-partition", node.index(), span.first(), "");

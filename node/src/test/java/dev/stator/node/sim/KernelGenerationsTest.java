@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.message.Generation;
 import org.junit.jupiter.api.Test;
 
-/** The lives that nodes name in handshakes (PROTOCOL §4), without faults. */
+/** The generations that nodes name in handshakes (PROTOCOL §4), without faults. */
 class KernelGenerationsTest {
     @Test
     void nodesNameTheirOwnGenerationAndTheLatestGenerationOfEachPeer() {

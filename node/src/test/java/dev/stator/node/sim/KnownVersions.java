@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the sets of versions that stores and answers know:
+ * Checks the sets of versions that nodes and answers know:
  *
  * <ol>
- *   <li>A store never knows less of a key than before, except for purged and pruned versions.
+ *   <li>A node never knows less of a key than before, except for purged and pruned versions.
  *   <li>Each known version was made.
  *   <li>A known version that is not live was replaced by another known one, which was allowed to replace it (PROTOCOL
  *       rule 6).
- *   <li>A store that knows a version knows all versions in its writer's context, and has none of them live (CONSISTENCY
+ *   <li>A node that knows a version knows all versions in its writer's context, and has none of them live (CONSISTENCY
  *       G4).
  *   <li>While a version is live, {@code recent} names the writes in its writer's context, as far as there is room;
  *       otherwise late retries of them would make new versions (PROTOCOL §1).

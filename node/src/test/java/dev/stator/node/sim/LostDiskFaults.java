@@ -7,14 +7,14 @@ import dev.stator.node.rollback.Remembered;
 import java.util.List;
 
 /**
- * Faults that take a disk from its store: wiped, restored, copied and exchanged ones. A swarm loses so few disks that
+ * Faults that take a disk from its node: wiped, restored, copied and exchanged ones. A swarm loses so few disks that
  * each acknowledged write remains on a disk, and that all requests can succeed at the end.
  */
 final class LostDiskFaults {
     private LostDiskFaults() {}
 
     /**
-     * One store loses its disk. Its process returns with an empty disk, as a new store that owns nothing (FAILURES 1,
+     * One node loses its disk. Its process returns with an empty disk, as a new node that owns nothing (FAILURES 1,
      * 4).
      */
     static void wipe(Cluster cluster, Chance chance) {
@@ -27,7 +27,7 @@ final class LostDiskFaults {
     }
 
     /**
-     * One disk is restored from an older snapshot while its process is down (FAILURES 5, 14). Its store must notice
+     * One disk is restored from an older snapshot while its process is down (FAILURES 5, 14). Its node must notice
      * that, so all peers must remember a later state, and a read must need two answers.
      */
     static void rollBack(Cluster cluster, Chance chance) {
@@ -58,8 +58,8 @@ final class LostDiskFaults {
     }
 
     /**
-     * The disk of a stopped store is copied, and both copies run (FAILURES 6). Neither copy has the writes that the
-     * other acknowledges, and one is switched off at the end, so the store counts as lost. A read must need two
+     * The disk of a stopped node is copied, and both copies run (FAILURES 6). Neither copy has the writes that the
+     * other acknowledges, and one is switched off at the end, so the node counts as lost. A read must need two
      * answers.
      */
     static void copy(Cluster cluster, Chance chance) {
@@ -77,7 +77,7 @@ final class LostDiskFaults {
         }
     }
 
-    /** Two machines exchange their disks, so each store continues under another clock (FAILURES 7). */
+    /** Two machines exchange their disks, so each node continues under another clock (FAILURES 7). */
     static void exchange(Cluster cluster, Chance chance) {
         List<SimNode> both = chance.shuffled(cluster.remaining());
         if (both.size() < 2) {

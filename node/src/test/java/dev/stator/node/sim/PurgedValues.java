@@ -34,7 +34,7 @@ final class PurgedValues {
         for (SimNode other : cluster.remaining()) {
             for (Table each : Table.values()) {
                 if (each == Table.RECORDS && !cluster.isWriter(other, key)) {
-                    continue; // the store drops such data before it owns the partition again
+                    continue; // the node drops such data before it owns the partition again
                 }
                 StoredRecord left = other.disk().applied().record(each, key);
                 if (isAnyLive(other, left.state(), versions)) {

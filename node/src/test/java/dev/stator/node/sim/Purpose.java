@@ -194,7 +194,7 @@ enum Purpose {
         Map<Fault, Long> faults = chance.happens(0.35)
                 ? some(chance, 0.7, 2 * SECONDS, Faults.SLOW_LINKS, Faults.SLOW_DISKS)
                 : new LinkedHashMap<>(swarm.faults);
-        faults.remove(Faults.ROLLBACKS); // a store in doubt stops all moves
+        faults.remove(Faults.ROLLBACKS); // a quarantined node stops all moves
         faults.remove(Faults.CLONES);
         faults.put(Faults.MOVES, chance.logarithmic(2 * SECONDS, 15 * SECONDS));
         faults.putAll(some(chance, 0.5, SECONDS, Faults.RING_UPDATES));

@@ -9,7 +9,7 @@ import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 
 /**
- * Checks stores whose disks went back in time (PROTOCOL rule 20). Such a store finds out by the end of the run. Before
+ * Checks nodes whose disks went back in time (PROTOCOL rule 20). Such a node finds out by the end of the run. Before
  * and after that it sends gossip, rings and refusals only, and not NOT_ME, since it may have carried out the forwarded
  * write earlier. It changes nothing on its disk, unless it reached no peer for so long that it began to serve alone.
  */

@@ -61,7 +61,7 @@ final class RecentWrites implements Checker {
         }
     }
 
-    /** A store makes a version at this moment. Its state must not know another version of the same write. */
+    /** A node makes a version at this moment. Its state must not know another version of the same write. */
     private void checkNoSecondVersion(SimNode node, Key key, Version made, KeyState state, Map<Dot, KnownWrite> all) {
         for (KnownWrite one : all.values()) {
             if (one.identity().equals(made.sibling().identity())

@@ -25,7 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of a store, with group commit, as {@link Storage} promises it. Queued batches are applied as one group,
+ * The disk of a node, with group commit, as {@link Storage} promises it. Queued batches are applied as one group,
  * applied groups are synced together, and the loops hear of each stage later. The disk survives crashes:
  *
  * <ol>
@@ -156,7 +156,7 @@ final class SimDisk {
         return new DiskUse((long) (usedShare * 1_000_000), usedShare == 0 ? 0 : 1_000_000);
     }
 
-    /** Returns whether the disk has enough free space for its store to accept puts. */
+    /** Returns whether the disk has enough free space for its node to accept puts. */
     private boolean hasRoom() {
         return usedShare < 0.94;
     }
@@ -200,7 +200,7 @@ final class SimDisk {
         snapshots.clear();
     }
 
-    /** A person accepts the loss, so the store may continue. No process may use the disk. */
+    /** A person accepts the loss, so the node may continue. No process may use the disk. */
     void acceptLoss() {
         durable.groups += ACCEPTED_LEAP;
         durable.tables.dropNote(RollbackGuard.QUARANTINE_NOTE);

@@ -7,7 +7,10 @@ import dev.stator.node.port.Timers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The loop of one shard in one life of its node. It runs one task after another, and none while the node is paused. */
+/**
+ * The loop of one shard in one generation of its node. It runs one task after another, and none while the node is
+ * paused.
+ */
 final class SimLoop implements Loop, Timers {
     private final SimNode node;
     private final Scheduler scheduler;

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 /**
  * The links between nodes. The two directions of a link are separate. Messages are bytes of the real codec, take time,
  * and may be lost, repeated and reordered. As in a real session (PROTOCOL rule 15) a message is dropped if it is older
- * than ten seconds, if its sender has a later life that has spoken, or if its receiver has restarted. A damaged frame
- * ends the connection. {@link Handshakes} decide which lives may talk.
+ * than ten seconds, if its sender has a later generation that has spoken, or if its receiver has restarted. A damaged
+ * frame ends the connection. {@link Handshakes} decide which generations may talk.
  */
 final class SimNetwork {
     /** The present state of one direction of a link. */
@@ -46,7 +46,7 @@ final class SimNetwork {
         private final List<Runnable> waiting = new ArrayList<>();
     }
 
-    /** A message on its way, between two lives and on one connection. A repeated message has two trips. */
+    /** A message on its way, between two generations and on one connection. A repeated message has two trips. */
     private record Trip(
             long number,
             SimNode from,

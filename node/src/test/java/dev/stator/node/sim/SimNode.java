@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A store: its disk and clock survive crashes, and each life of its process has a new kernel. */
+/** A node: its disk and clock survive crashes, and each generation of its process has a new kernel. */
 final class SimNode {
     private static final long COPY_BYTES_MAX = 32 << 20;
 
@@ -103,7 +103,7 @@ final class SimNode {
         return generation;
     }
 
-    /** Returns the life that the node names to its peers. */
+    /** Returns the generation that the node names to its peers. */
     Generation gossipGeneration() {
         return kernel().members().stream()
                 .map(MemberSeen::record)
@@ -122,17 +122,17 @@ final class SimNode {
         return isUp() && cluster.now() - startedAt >= nanos;
     }
 
-    /** Returns whether the store is lost: its disk was wiped, restored from a snapshot, or copied. */
+    /** Returns whether the node is lost: its disk was wiped, restored from a snapshot, or copied. */
     boolean isLost() {
         return isLost || isRestored || isCloned;
     }
 
-    /** Returns whether the store was lost at that moment or later. */
+    /** Returns whether the node was lost at that moment or later. */
     boolean isLostSince(long nanos) {
         return isLost() && lostAt >= nanos;
     }
 
-    /** Returns whether the disk was restored from a snapshot, so that the store must not continue. */
+    /** Returns whether the disk was restored from a snapshot, so that the node must not continue. */
     boolean isRestored() {
         return isRestored;
     }
@@ -327,7 +327,9 @@ final class SimNode {
         isSwitchedOff = true;
     }
 
-    /** Both processes end, and the machines exchange their disks. A store keeps its disk, and gets another clock. */
+    /**
+     * Both processes end, and the machines exchange their disks. A disk ID stays with its disk, and gets another clock.
+     */
     void exchange(SimNode other) {
         crash(false);
         other.crash(false);
@@ -337,7 +339,7 @@ final class SimNode {
         other.clock = mine;
     }
 
-    /** Runs the task when this life ends, since the clients' connections end with it. */
+    /** Runs the task when this generation ends, since the clients' connections end with it. */
     void onDeath(Runnable task) {
         onDeath.add(task);
     }

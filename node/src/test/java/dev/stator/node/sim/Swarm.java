@@ -194,7 +194,7 @@ final class Swarm {
                         chance.between(2, 24));
     }
 
-    /** In swarms with moves, stores drop old partitions after 5 s. */
+    /** In swarms with moves, nodes drop old partitions after 5 s. */
     Lifetimes nodeLifetimes() {
         return hasMoves()
                 ? new Lifetimes(
@@ -261,7 +261,7 @@ final class Swarm {
             Faults.RARE.forEach(fault -> draw(faults, fault, 0.25, chance.fork(fault.name())));
         }
         if (faults.containsKey(Faults.ROLLBACKS) || faults.containsKey(Faults.CLONES)) {
-            faults.remove(Faults.MOVES); // a store in doubt stops all moves
+            faults.remove(Faults.MOVES); // a quarantined node stops all moves
         }
         return faults;
     }
@@ -272,7 +272,7 @@ final class Swarm {
         }
     }
 
-    /** Returns whether stores have room for all hints of a run, even for a node that never returns. */
+    /** Returns whether nodes have room for all hints of a run, even for a node that never returns. */
     boolean hasRoomForHints() {
         return hintBytesMax == HINT_BYTES_USUALLY;
     }

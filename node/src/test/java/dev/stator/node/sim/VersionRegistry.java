@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Registers each version that a store makes, with its write, when the record goes to a disk. Reports dots that name two
+ * Registers each version that a node makes, with its write, when the record goes to a disk. Reports dots that name two
  * writes, and versions without a write, and knows which version may replace which.
  */
 final class VersionRegistry implements Checker {
-    /** A version, and the node and life that made it. */
+    /** A version, and the node and generation that made it. */
     record Made(Dot dot, UserWrite write, int order, SimNode maker, int generation) {}
 
     private final History history;

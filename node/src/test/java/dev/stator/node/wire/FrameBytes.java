@@ -3,7 +3,7 @@ package dev.stator.node.wire;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.SessionGenerations;
 
-/** Computes the length of a message's frame, for tests of other rooms. */
+/** Computes the length of a message's frame, for tests of other packages. */
 public final class FrameBytes {
     private final FrameWriter writer = new FrameWriter();
 

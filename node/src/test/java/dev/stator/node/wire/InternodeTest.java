@@ -240,7 +240,7 @@ final class InternodeTest {
                 D.pingMillis(),
                 D.dialMillis(),
                 D.ageMillisMax(),
-                3_600_000, // the store would not dial again during this test
+                3_600_000, // the node would not dial again during this test
                 3_600_000,
                 D.idleMillisMax());
         TestNode one = start(1, 1, slow, CLUSTER, authority);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes end sessions with a process if they know a later life of its store, and tell it why (PROTOCOL §4). Real sockets
- * on loopback.
+ * Nodes end sessions with a process if they know a later generation of its node, and tell it why (PROTOCOL §4). Real
+ * sockets on loopback.
  */
 final class LaterGenerationTest {
     private static final String CLUSTER = "c1";
@@ -44,7 +44,7 @@ final class LaterGenerationTest {
     private final Path directory;
     private final TestAuthority authority = new TestAuthority("internode");
     private final List<TestNode> nodes = new ArrayList<>();
-    private TestNode process; // one of several processes that ran, or run, on copies of one store
+    private TestNode process; // one of several processes that ran, or run, on copies of one disk
     private TestNode peer;
 
     LaterGenerationTest(@TempDir Path directory) {

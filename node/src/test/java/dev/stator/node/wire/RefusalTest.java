@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests which callers a node accepts (PROTOCOL §4): other stores may reuse an address, but never a store id. */
+/** Tests which callers a node accepts (PROTOCOL §4): other nodes may reuse an address, but never a disk ID. */
 final class RefusalTest {
     private static final Endpoint ENDPOINT = new Endpoint("127.0.0.1", 1, 2);
     private static final DiskId HERE = new DiskId(1, 1);

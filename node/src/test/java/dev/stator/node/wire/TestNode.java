@@ -161,7 +161,7 @@ final class TestNode implements Inbox, RingControl, RollbackControl, GenerationC
         return next(arrivals);
     }
 
-    /** Waits until the last report on {@code store} says {@code reachable}. */
+    /** Waits until the last report on {@code diskId} says {@code reachable}. */
     void awaitReach(DiskId diskId, boolean reachable) throws InterruptedException {
         while (!Boolean.valueOf(reachable).equals(reached.get(diskId))) {
             Reach reach = next(reaches);

@@ -269,7 +269,7 @@ final class Controllers {
                 .build();
     }
 
-    /** Runs the node of a pod. The node is ready once it has a ring, unless it is in doubt. */
+    /** Runs the node of a pod. The node is ready once it has a ring, unless it is quarantined. */
     private void run(Pod pod) {
         if (pod.getMetadata().getOwnerReferences().stream()
                 .noneMatch(owner -> owner.getKind().equals("StatefulSet"))) {

@@ -171,7 +171,7 @@ public final class Scene {
         return this;
     }
 
-    /** Puts the store of a node in doubt. Its pod is not ready. */
+    /** Quarantines a node. Its pod is not ready. */
     public Scene quarantine(int ordinal) {
         reported(ordinal).quarantine = Optional.of("others have heard of 9 groups");
         return pod(ordinal, TEMPLATE, false);

@@ -48,7 +48,7 @@ class RollbackTest {
         assertThat(cluster.events()).contains("Normal RollbackAccepted").doesNotContain("Warning RollbackNotAccepted");
     }
 
-    /** An annotation is about the doubt that the person saw, and not about a later one. */
+    /** An annotation is about the quarantine that the person saw, and not about a later one. */
     @Test
     void laterQuarantineNeedsAnotherAnnotation() {
         cluster.nodes().wentBack("cart-std-1");

@@ -30,7 +30,7 @@ class RingChangeTest {
     private final Set<DiskId> silent = new HashSet<>();
     private final Set<DiskId> removed = new HashSet<>();
 
-    /** Lists the reports of the stores and the resulting placement. A store without a report does not answer. */
+    /** Lists the reports of the nodes and the resulting placement. A node without a report does not answer. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         STABLE   | x settled, y settled               | JOINT 1 2 x
@@ -111,7 +111,7 @@ class RingChangeTest {
         assertThat(next.ring().placement(0)).isEqualTo(ring.placement(0));
     }
 
-    /** Each store copies four partitions at a time. With four moves in each ring, 768 replicas would need 192 rings. */
+    /** Each node copies four partitions at a time. With four moves in each ring, 768 replicas would need 192 rings. */
     @Test
     void moreMovesBeginAtOnceWhilePartitionsAreFilledQuickly() {
         names = List.of("1", "2", "y");

@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A small cluster whose ring is changed by {@link RingChange} while writes flow. Every step is one event of one store
- * or of the driver, so a seed is one interleaving of them. The simulation knows the real content of all stores, and
+ * A small cluster whose ring is changed by {@link RingChange} while writes flow. Every step is one event of one node
+ * or of the driver, so a seed is one interleaving of them. The simulation knows the real content of all nodes, and
  * checks after each step that no quorum at any placement that a request may still use misses an acknowledged write.
  */
 final class SimulatedCluster {
@@ -116,7 +116,7 @@ final class SimulatedCluster {
     }
 
     /**
-     * Lets some time pass: some stores do a part of their work, then the driver may take a step, and a fault may occur.
+     * Lets some time pass: some nodes do a part of their work, then the driver may take a step, and a fault may occur.
      */
     void pass(boolean hasFaults) {
         List<SimulatedNode> living =
@@ -315,7 +315,7 @@ final class SimulatedCluster {
         start(node.getKey());
     }
 
-    /** Removes a store by force, at a time when every owner has every write. Its process goes on. */
+    /** Removes a node by force, at a time when every owner has every write. Its process goes on. */
     private void force(SimulatedNode machine) {
         if (!isMissingSomewhere() && quorum() > 1 && ring.member(machine.id).isPresent()) {
             forced.add(machine.id);

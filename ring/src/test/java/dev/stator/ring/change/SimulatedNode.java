@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One disk of a {@link SimulatedCluster}, which reacts to each new ring as a real store does (PROTOCOL §3): it empties
+ * One disk of a {@link SimulatedCluster}, which reacts to each new ring as a real node does (PROTOCOL §3): it empties
  * a partition before it joins, and drops a partition that it no longer owns. Writes are bits.
  */
 final class SimulatedNode {
     final DiskId id;
     final long[] writes; // of each partition
-    private final int[] entered; // the placement version at which this store began to take a partition
+    private final int[] entered; // the placement version at which this node began to take a partition
     private final int[] filled; // the placement version at which it had all of it
 
     Optional<RingState> ring = Optional.empty();
@@ -64,7 +64,7 @@ final class SimulatedNode {
                 && placement.move().orElseThrow().to().equals(id);
     }
 
-    /** Returns whether the store has filled the partition in the move that began at this placement version. */
+    /** Returns whether the node has filled the partition in the move that began at this placement version. */
     boolean hasFilled(int partition, int version) {
         return filled[partition] == version;
     }

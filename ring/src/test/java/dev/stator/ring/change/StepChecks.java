@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks the invariants between an epoch and the next one against the real content of the stores (PROTOCOL §3). */
+/** Checks the invariants between an epoch and the next one against the real content of the nodes (PROTOCOL §3). */
 final class StepChecks {
     private StepChecks() {}
 

@@ -67,7 +67,7 @@ final class RandomCluster {
         }
     }
 
-    /** Makes a table that breaks all rules and contains unknown stores. */
+    /** Makes a table that breaks all rules and contains unknown nodes. */
     List<List<DiskId>> anyTable() {
         List<DiskId> owners = new ArrayList<>();
         disks.forEach(disk -> owners.add(disk.diskId()));

@@ -92,7 +92,7 @@ final class Rules {
         return Math.max((double) least(zone) * partitions, Math.min((double) most(zone) * partitions, held));
     }
 
-    /** Returns the host of a store. A partition has one owner on it at most. */
+    /** Returns the host of a node. A partition has one owner on it at most. */
     String host(DiskId disk) {
         return hosts.getOrDefault(disk, "?");
     }

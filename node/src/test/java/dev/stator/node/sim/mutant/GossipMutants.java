@@ -4,7 +4,7 @@ import static dev.stator.node.sim.mutant.Mutant.breaking;
 
 import java.util.List;
 
-/** Members and their lives: PROTOCOL §4. */
+/** Members and their generations: PROTOCOL §4. */
 final class GossipMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§4: a suspected node refutes the suspicion", "refutation missing")

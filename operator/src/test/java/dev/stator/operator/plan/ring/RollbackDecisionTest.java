@@ -20,7 +20,7 @@ class RollbackDecisionTest {
                 .isEqualTo(new RollbackDecision.None());
     }
 
-    /** Nodes 0 and 1 of three are in doubt. */
+    /** Nodes 0 and 1 of three are quarantined. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -87,7 +87,7 @@ class RollbackDecisionTest {
                 .contains("cart-std-0 has not reported");
     }
 
-    /** The annotation is about the doubt that the person saw, and not about a later one. */
+    /** The annotation is about the quarantine that the person saw, and not about a later one. */
     @Test
     void silentNodeIsPassedOverAndNamedWhenOthersAccept() {
         RollbackDecision.Accept all = (RollbackDecision.Accept)
