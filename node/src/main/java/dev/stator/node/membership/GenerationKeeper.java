@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A starting node asks peers what they remember of it, and continues when they have compared.
  *   <li>If a starting node hears of a later generation than its disk says, it takes the next one. A running node that
  *       hears of a later generation ends.
- *   <li>A quarantined node says so in a new generation, but only if no other process lives as this node.
+ *   <li>A quarantined node says so in a new generation, but only if no other process runs as this node.
  * </ol>
  *
  * One loop, unless a method says otherwise.
@@ -196,7 +196,7 @@ public final class GenerationKeeper {
     }
 
     /**
-     * A quarantined node may be a copy of one that lives elsewhere, so it claims a generation only when that one is
+     * A quarantined node may be a copy of one that runs elsewhere, so it claims a generation only when that one is
      * dead.
      */
     private void hearOfQuarantine(MemberRecord own, MemberRecord heard) {

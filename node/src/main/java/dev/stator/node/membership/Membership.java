@@ -34,8 +34,8 @@ import java.util.function.LongSupplier;
  *       refutation count or in a later generation. A node that talks to a suspect or dead member tells it so.
  *   <li>News travels with probes and their answers, up to a number of bytes per message ({@link GossipQueue}). Every
  *       half minute a node compares its table with one member's, which finds news that got lost ({@link PushPull}).
- *   <li>A starting node accepts that it lived later than its disk says. A running node ends when it hears of a later
- *       generation of its own ({@link OwnRecordDecision}).
+ *   <li>A starting node accepts that its generation was later than its disk says. A running node ends when it hears of
+ *       a later generation of its own ({@link OwnRecordDecision}).
  *   <li>A node whose own loop was late accuses no member for that time, and gives suspects as much more.
  *   <li>When a connection is lost or works again, the next probe goes there. That alone makes no member suspect.
  * </ol>

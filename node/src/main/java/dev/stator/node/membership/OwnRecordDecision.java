@@ -13,7 +13,7 @@ enum OwnRecordDecision {
     /** The record shows a starting node that it lived later than its disk says: it takes the next boot counter. */
     TAKE_NEXT,
 
-    /** Another, later process lives as this node: this one ends. */
+    /** Another, later process runs as this node: this one ends. */
     STOP;
 
     static OwnRecordDecision on(MemberRecord own, MemberRecord heard, boolean isStarting) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *       answer later compare as well, and before that no data is exchanged with them. So the wait only guards what a
  *       node can do quite alone, where one copy is a quorum.
  *   <li><b>Quarantined.</b> A peer remembers more groups than there were. The node claims a generation, so that others
- *       hear of its quarantine, only once they call the remembered generation dead. Otherwise another process lives as
+ *       hear of its quarantine, only once they call the remembered generation dead. Otherwise another process runs as
  *       this node, and this one runs on a copy.
  * </ol>
  *
@@ -94,7 +94,7 @@ final class RollbackCheck {
         return isClaimed;
     }
 
-    /** Is this node quarantined, and perhaps a copy of one that lives elsewhere? Then it answers no peer. */
+    /** Is this node quarantined, and perhaps a copy of one that runs elsewhere? Then it answers no peer. */
     boolean isSilent() {
         return phase == Phase.QUARANTINED && !isClaimed;
     }
