@@ -13,9 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
 
-/**
- * A {@link StatorClient} whose methods block until the answer is there. An interrupt gives up the operation.
- */
+/** A {@link StatorClient} whose methods block until the answer is there. An interrupt gives up the operation. */
 public final class BlockingClient {
     private final StatorClient client;
 

@@ -10,8 +10,7 @@ import java.util.function.Supplier;
  *
  * @param endpoints nodes, or the store's Service. The client fetches the ring from them, and uses them where no member
  *     answers
- * @param caPem certificate authority of the store, in PEM; without it, those of the JVM and of the system are
- *     trusted
+ * @param caPem certificate authority of the store, in PEM; without it, those of the JVM and of the system are trusted
  * @param timeout time for one operation with all its attempts, at most 10 s. A longer timeout survives longer faults, a
  *     shorter one reports them sooner
  * @param connectionsPerNode the most connections, and so the most pending requests, to one node; further requests wait

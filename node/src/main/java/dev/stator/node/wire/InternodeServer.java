@@ -122,9 +122,7 @@ public final class InternodeServer {
         }
     }
 
-    /**
-     * Closes a connection after any failure: the node continues, and the other node or the operator connects again.
-     */
+    /** Closes a connection after any failure: the node continues, and the other node or the operator connects again. */
     public static void closeOn(Throwable cause, ChannelHandlerContext ctx) {
         Throwable root = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (root instanceof IOException || root instanceof ReadTimeoutException || root instanceof CodecException) {

@@ -98,10 +98,7 @@ public final class NodeAdmin {
         return unreachable;
     }
 
-    /**
-     * Returns the progress of the node with changes of the ring, by its report; empty if a part of that is
-     * missing.
-     */
+    /** Returns the progress of the node with changes of the ring, by its report; empty if a part of that is missing. */
     public static Optional<DiskReport> diskReport(JsonNode status) {
         OptionalLong settled = count(status.path("settled"));
         Optional<Set<Integer>> unfilled = partitions(status.path("unfilledPartitions"));

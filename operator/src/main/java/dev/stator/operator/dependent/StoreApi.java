@@ -157,9 +157,7 @@ public final class StoreApi {
         logWrite("deleted", object);
     }
 
-    /**
-     * Deletes a StatefulSet and leaves its pods running. One of the same name takes them over.
-     */
+    /** Deletes a StatefulSet and leaves its pods running. One of the same name takes them over. */
     public void deleteWithoutPods(StatefulSet set) {
         client.resource(set).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
         log.info("deleted without its pods StatefulSet={}", set.getMetadata().getName());

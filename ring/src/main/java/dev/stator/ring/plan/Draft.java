@@ -215,9 +215,7 @@ final class Draft {
         return extras;
     }
 
-    /**
-     * Returns whether this node may take the slot: no other owner is on its host, and the spread admits its zone.
-     */
+    /** Returns whether this node may take the slot: no other owner is on its host, and the spread admits its zone. */
     boolean admits(int slot, int node) {
         return admitsHost(slot, node) && admitsZone(slot, cluster.zoneOf(node));
     }

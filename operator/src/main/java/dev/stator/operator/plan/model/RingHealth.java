@@ -133,11 +133,11 @@ public final class RingHealth {
     public int balancePercent() {
         double fullest = 1;
         double misplaced = 0;
-        for (Map.Entry<DiskId, Double> diskId : target.entrySet()) {
-            if (diskId.getValue() > 0) {
-                fullest = Math.max(fullest, actualShare(diskId.getKey()) / diskId.getValue());
+        for (Map.Entry<DiskId, Double> share : target.entrySet()) {
+            if (share.getValue() > 0) {
+                fullest = Math.max(fullest, actualShare(share.getKey()) / share.getValue());
             } else {
-                misplaced += actualShare(diskId.getKey());
+                misplaced += actualShare(share.getKey());
             }
         }
         return (int) Math.round(Math.min(100 / fullest, 100 * (1 - misplaced)));

@@ -101,8 +101,8 @@ final class MemberZones {
         Map<DiskId, String> hosts = new HashMap<>();
         owners.forEach(member -> hosts.put(member.id(), now(member)));
         return new HashSet<>(hosts.values()).size() >= ring.factor()
-                && ring.placements().stream().map(Placement::newOwners).anyMatch(owners -> {
-                    List<String> taken = owners.stream()
+                && ring.placements().stream().map(Placement::newOwners).anyMatch(future -> {
+                    List<String> taken = future.stream()
                             .map(hosts::get)
                             .filter(Objects::nonNull)
                             .toList();
