@@ -48,7 +48,9 @@ enum Purpose {
      * move and owners change their order all the time. In some swarms nothing else happens than slow links and disks.
      * In many the last write wins.
      */
-    MOVING;
+    MOVING,
+    /** The last steps of purges: each busy phase ends with one of the {@link PurgeRaces}, and no fault strikes. */
+    PURGE_RACES;
 
     private static final List<int[]> FOR_DELETION =
             List.of(new int[] {3, 2, 2}, new int[] {3, 2, 2}, new int[] {3, 1, 2});
@@ -60,6 +62,7 @@ enum Purpose {
     private static final double DELETIONS = 0.05;
     private static final double RETRIED = 0.03;
     private static final double REFUSED = 0.03;
+    private static final double RACING = 0.02;
     private static final double STRAGGLING_FROM = 0.2;
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
@@ -75,14 +78,16 @@ enum Purpose {
             return DELETION;
         } else if (dice < DELETIONS + RETRIED) {
             return RETRIES;
+        } else if (dice < DELETIONS + RETRIED + REFUSED) {
+            return REFUSALS;
         } else {
-            return dice < DELETIONS + RETRIED + REFUSED ? REFUSALS : NONE;
+            return dice < DELETIONS + RETRIED + REFUSED + RACING ? PURGE_RACES : NONE;
         }
     }
 
     /** Returns the request that most users send for this key at the end of a busy phase. */
     RequestKind lastRequest(int key) {
-        return this == STRAGGLERS && key % 2 == 1 ? PUT : DELETE;
+        return (this == STRAGGLERS || this == PURGE_RACES) && key % 2 == 1 ? PUT : DELETE;
     }
 
     /** Gives the swarm this purpose, and keeps the parameters that do not matter to it. */
@@ -103,6 +108,7 @@ enum Purpose {
             case RETRIES -> retries(swarm, chance);
             case REFUSALS -> refusals(swarm, chance);
             case STRAGGLERS -> stragglers(swarm, chance);
+            case PURGE_RACES -> purgeRaces(swarm, chance);
             case EXPIRY -> expiry(swarm, chance);
             default -> throw new IllegalStateException("no swarm is defined for " + this);
         }
@@ -188,6 +194,25 @@ enum Purpose {
                 chance.happens(0.7) ? chance.between(1_000, 20_000) : Lifetimes.USUAL.hintMillis(),
                 chance.between(1, 3));
         swarm.load = withPauses(chance);
+    }
+
+    private static void purgeRaces(Swarm swarm, Chance chance) {
+        swarm.faults = new LinkedHashMap<>();
+        swarm.nodes = 5;
+        swarm.setStore(new int[] {3, 2, 2}, StoreSettings.QuorumMode.SLOPPY, 1, StoreSettings.Durability.FSYNC);
+        swarm.keys = chance.between(4, 8);
+        swarm.users = 3;
+        swarm.thinkNanos = 200 * MILLIS;
+        swarm.operationsMax = 1000;
+        swarm.hintBytesMax = Swarm.HINT_BYTES_USUALLY;
+        swarm.requestKinds = new EnumMap<>(Map.of(PUT, 8, DELETE, 1, GET, 1));
+        untilProven(swarm, chance);
+        swarm.lifetimes = new Lifetimes(
+                chance.between(500, 1_500),
+                chance.between(300, 2_000),
+                chance.happens(0.4) ? 1_000 : Lifetimes.USUAL.hintMillis(),
+                1);
+        swarm.load = new LoadPhases(10 * SECONDS, 3 * SECONDS, 90 * SECONDS);
     }
 
     private static void moving(Swarm swarm, Chance chance) {

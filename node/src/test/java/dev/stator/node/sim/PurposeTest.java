@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PurposeTest {
@@ -18,13 +19,14 @@ class PurposeTest {
             drawn.merge(Simulation.swarmOf(seed).purpose, 1, Integer::sum);
         }
 
-        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 64 / 100, SEEDS * 70 / 100);
+        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 62 / 100, SEEDS * 68 / 100);
         assertThat(drawn.get(Purpose.DELETION)).isBetween(SEEDS * 4 / 100, SEEDS * 6 / 100);
         assertThat(drawn.get(Purpose.RETRIES)).isBetween(SEEDS * 2 / 100, SEEDS * 4 / 100);
         assertThat(drawn.get(Purpose.REFUSALS)).isBetween(SEEDS * 2 / 100, SEEDS * 4 / 100);
         assertThat(drawn.get(Purpose.STRAGGLERS)).isBetween(SEEDS * 4 / 100, SEEDS * 6 / 100);
         assertThat(drawn.get(Purpose.EXPIRY)).isBetween(SEEDS * 4 / 100, SEEDS * 6 / 100);
         assertThat(drawn.get(Purpose.MOVING)).isBetween(SEEDS * 10 / 100, SEEDS * 14 / 100);
+        assertThat(drawn.get(Purpose.PURGE_RACES)).isBetween(SEEDS / 100, SEEDS * 3 / 100);
     }
 
     @Test
@@ -33,9 +35,10 @@ class PurposeTest {
             Swarm swarm = Simulation.swarmOf(seed);
             LoadPhases load = swarm.load;
 
-            if (swarm.purpose == Purpose.DELETION || swarm.purpose == Purpose.STRAGGLERS) {
+            if (Set.of(Purpose.DELETION, Purpose.STRAGGLERS, Purpose.PURGE_RACES)
+                    .contains(swarm.purpose)) {
                 assertThat(load.periodNanos() - load.busyNanos()).isGreaterThan(36 * SECONDS);
-                assertThat(swarm.chaosNanos).isGreaterThan(2 * load.periodNanos());
+                assertThat(swarm.chaosNanos).isGreaterThanOrEqualTo(2 * load.periodNanos());
             } else {
                 assertThat(load.untilBusy(seed)).isZero();
             }

@@ -150,6 +150,9 @@ public final class Simulation {
             if (swarm.hasMoves()) {
                 cluster.planner().start();
             }
+            if (swarm.purpose == Purpose.PURGE_RACES) {
+                new PurgeRaces(cluster, requests, chance.fork("races")).start(end);
+            }
             new FaultInjector(cluster, chance.fork("nemesis"), end).start(trim.faultsOf(swarm));
         });
         scheduler.runUntil(end);

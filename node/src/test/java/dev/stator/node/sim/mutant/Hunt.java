@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,7 +22,7 @@ final class Hunt {
     /**
      * The result for one mutant.
      *
-     * @param tried how many seeds were run
+     * @param tried how many seeds were run or left out for their swarm
      * @param violations the violations by seed, in the order of the runs
      */
     record Result(Mutant mutant, int tried, Map<Long, String> violations) {
@@ -40,6 +41,7 @@ final class Hunt {
     }
 
     private final MutantCompiler compiler = new MutantCompiler();
+    private final Map<String, String> unmutated = new ConcurrentHashMap<>(); // violations by simulator and seed
     private final int threads;
     private final int kills;
     private final int seedsMax;
@@ -79,15 +81,17 @@ final class Hunt {
         Class<?> simulator = LinkMutants.ALL.contains(mutant) ? FarStores.class : Simulation.class;
         Class<?> mutated = loader.loadClass(simulator.getName());
         Map<Long, String> violations = new LinkedHashMap<>();
+        Pattern likely = Pattern.compile(mutant.swarms());
         int tried = 0;
         while (tried < seedsMax && violations.size() < kills) {
             long seed = mutant.seed() + tried++;
-            if (!swarms.matcher(Simulation.described(seed)).find()) {
+            String swarm = Simulation.described(seed);
+            if (!swarms.matcher(swarm).find() || !likely.matcher(swarm).find()) {
                 continue;
             }
             String violation = violationOf(mutant, mutated, seed);
             if (!violation.isEmpty()) {
-                assertThat(violationOf(mutant, simulator, seed))
+                assertThat(unmutated(mutant, simulator, seed))
                         .as("seed %d without the mutant \"%s\"", seed, mutant)
                         .isEmpty();
                 violations.put(seed, violation);
@@ -96,6 +100,16 @@ final class Hunt {
         Result result = new Result(mutant, tried, violations);
         System.out.println(result);
         return result;
+    }
+
+    private String unmutated(Mutant mutant, Class<?> simulator, long seed) throws ReflectiveOperationException {
+        String run = simulator.getName() + seed;
+        String violation = unmutated.get(run);
+        if (violation == null) {
+            violation = violationOf(mutant, simulator, seed);
+            unmutated.put(run, violation);
+        }
+        return violation;
     }
 
     private static String violationOf(Mutant mutant, Class<?> simulator, long seed)

@@ -9,8 +9,9 @@ import java.util.List;
  * @param name what is wrong, in a few words
  * @param rule the sentence that the mistake violates
  * @param seed a seed that finds it, or 0
+ * @param swarms a pattern for the swarms that find it most often; empty if all are alike
  */
-record Mutant(String name, String rule, long seed, List<Edit> edits) {
+record Mutant(String name, String rule, long seed, String swarms, List<Edit> edits) {
     /**
      * @param file the path below the package of the node, without ".java"
      * @param before must occur exactly once
@@ -22,17 +23,21 @@ record Mutant(String name, String rule, long seed, List<Edit> edits) {
     }
 
     static Mutant breaking(String rule, String name) {
-        return new Mutant(name, rule, 0, List.of());
+        return new Mutant(name, rule, 0, "", List.of());
     }
 
     Mutant foundBy(long killer) {
-        return new Mutant(name, rule, killer, edits);
+        return new Mutant(name, rule, killer, swarms, edits);
+    }
+
+    Mutant among(String pattern) {
+        return new Mutant(name, rule, seed, pattern, edits);
     }
 
     Mutant in(String file, String before, String after) {
         List<Edit> more = new ArrayList<>(edits);
         more.add(new Edit(file, before, after));
-        return new Mutant(name, rule, seed, more);
+        return new Mutant(name, rule, seed, swarms, more);
     }
 
     @Override

@@ -38,26 +38,23 @@ final class MutantCompiler {
     }
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    // One for all mutants, since opening the class path costs more than compiling a file.
+    private final StandardJavaFileManager files =
+            compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
     /** The changed classes and their nested classes, by name. */
-    Map<String, byte[]> compile(Mutant mutant) {
+    synchronized Map<String, byte[]> compile(Mutant mutant) {
         List<Source> sources = new ArrayList<>();
         changed(mutant).forEach((file, text) -> sources.add(new Source(ROOT + file, text)));
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
-        try (StandardJavaFileManager standard =
-                        compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
-                Outputs outputs = new Outputs(standard)) {
-            List<String> options =
-                    List.of("-proc:none", "-Xlint:none", "-classpath", System.getProperty("java.class.path"));
-            boolean isDone = compiler.getTask(null, outputs, diagnostics, options, null, sources)
-                    .call();
-            if (!isDone) {
-                throw new StaleMutantException(mutant, "does not compile: " + diagnostics.getDiagnostics());
-            }
-            return outputs.classes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Outputs outputs = new Outputs(files);
+        List<String> options = List.of("-proc:none", "-Xlint:none");
+        boolean isDone = compiler.getTask(null, outputs, diagnostics, options, null, sources)
+                .call();
+        if (!isDone) {
+            throw new StaleMutantException(mutant, "does not compile: " + diagnostics.getDiagnostics());
         }
+        return outputs.classes();
     }
 
     /** The changed text of each file. */

@@ -25,10 +25,12 @@ final class PurgeMutants {
                     .foundBy(993)
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", ""),
             breaking("rule 14: all owners agree", "purge though an owner is silent")
-                    .foundBy(9233)
+                    .foundBy(180)
+                    .among("PURGE_RACES")
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: all owners hold the same tombstones", "purge of what has changed meanwhile")
-                    .foundBy(3791)
+                    .foundBy(65)
+                    .among("PURGE_RACES")
                     .in(
                             "antientropy/Tombstones",
                             "if (LeafSum.of(key.key(), record.state()).equals(key.sum()) &&",
@@ -42,7 +44,8 @@ final class PurgeMutants {
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
                     .in("wire/RequestAge", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
             breaking("rule 14: each deletion is synced", "drained before the deletion's fsync")
-                    .foundBy(531)
+                    .foundBy(539)
+                    .among("PURGE_RACES")
                     .in("handoff/HintBook", DURABLY_GONE, "drain.gone(born);"),
             breaking("rule 14: once every hint is gone", "drained though hints are left")
                     .foundBy(301)
@@ -63,7 +66,8 @@ final class PurgeMutants {
                             "long born = isNone(before) ? drain.adopted() : before.mark().born();",
                             "long born = drain.adopted();"),
             breaking("rule 14: a node keeps the sweep number that it adopted", "sweep number forgotten by a restart")
-                    .foundBy(6389)
+                    .foundBy(65)
+                    .among("PURGE_RACES")
                     .in(
                             "kernel/NotedSweep",
                             "then.accept(value.isPresent() ? new ByteSource(value.get()).varint() : 0)",
@@ -76,7 +80,8 @@ final class PurgeMutants {
                             "return PRUNE;")
                     .in("antientropy/PruneDecision", "            return AGREE;\n", "            return PRUNE;\n"),
             breaking("rule 16: all owners know the entry", "prune though an owner objects")
-                    .foundBy(333)
+                    .foundBy(242)
+                    .among("PURGE_RACES")
                     .in(
                             "antientropy/ClockPruning",
                             "isRefused |= !objected.isEmpty()",

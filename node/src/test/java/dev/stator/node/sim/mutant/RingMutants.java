@@ -13,7 +13,11 @@ final class RingMutants {
                     .in(
                             "replica/Replica",
                             "if (request.fence().placementVersion() != placement.version()) {",
-                            "if (request.fence().placementVersion() < 0) {"),
+                            "if (request.fence().placementVersion() < 0) {")
+                    .in(
+                            "replica/Replica",
+                            "|| view.placementOf(request.key()).version() != request.fence().placementVersion();",
+                            ";"),
             breaking("§3: a replica that is behind pulls the ring first", "replica serves what is ahead of it")
                     .foundBy(4)
                     .in(

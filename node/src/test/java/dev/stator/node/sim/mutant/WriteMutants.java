@@ -39,7 +39,7 @@ final class WriteMutants {
                             "keep(route, record, record.state().merge(fetched), same.ack(), isWhole);",
                             "end(written(record.state(), same.ack(), context.settings.writeQuorum(), 0), null);"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
-                    .foundBy(23)
+                    .foundBy(94)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),
             breaking(
                             "rule 12: what an answer knows of the write is fetched",
@@ -108,7 +108,7 @@ final class WriteMutants {
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
                             "} else if (now.isAfter(deadline) && !mayBeApplied) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
-                    .foundBy(2)
+                    .foundBy(12)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!presence.isCertain()) {",
@@ -117,7 +117,7 @@ final class WriteMutants {
                     .foundBy(6)
                     .in("coordinator/ForwardOperation", "if (!presence.isCertain()) {", "if (presence == null) {"),
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
-                    .foundBy(4)
+                    .foundBy(1)
                     .in(
                             "coordinator/ReadBeforeWriteDecision",
                             "write.isDeleteUnseen() || attempt.askFirst();",
