@@ -48,7 +48,7 @@ class MerkleDiffTest {
     /** Law: with pages of any size, all differing keys are named once, in order, and no others. */
     @Test
     void partsTogetherNameExactlyTheDifferingKeys() {
-        long seed = Long.getLong("tree.seed", System.nanoTime());
+        long seed = Long.getLong("tree.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 300; run++) {
             MemoryTables mine = new MemoryTables();

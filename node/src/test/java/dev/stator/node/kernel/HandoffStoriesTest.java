@@ -16,12 +16,16 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.Mark;
+import dev.stator.testkit.TestProfile;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Owners that are away, the fallbacks that replace them, and the delivery of hints (PROTOCOL rules 8 and 9, §5). */
 class HandoffStoriesTest {
+    /** Longer than the three hours after which a hint may expire. */
+    private static final long LONG_MILLIS = TestProfile.size(4, 24) * 3_600_000L;
+
     /** A, B and C own the key. D, E and F are the fallbacks, in this order. */
     private final Story story = Story.of(3, 2, 2, "A", "B", "C", "D", "E", "F");
 
@@ -347,7 +351,7 @@ class HandoffStoriesTest {
                             .written(put("v"))
                             .hinted())
                     .isEqualTo(gone.size() - 1);
-            story.pass(24 * 3_600_000);
+            story.pass(LONG_MILLIS);
 
             assertThat(valuesOf(story.node("D").hint())).containsExactly("v");
             back("A", "B", "C");
@@ -359,7 +363,7 @@ class HandoffStoriesTest {
         away("B", "C");
         story.node("A").written(put("v"));
 
-        story.pass(24 * 3_600_000);
+        story.pass(LONG_MILLIS);
 
         assertThat(valuesOf(story.node("D").hint())).containsExactly("v");
         assertThat(story.counted(Telemetry.Counter.HINT_EXPIRED)).isZero();
@@ -373,7 +377,7 @@ class HandoffStoriesTest {
         assertThat(story.node("D").hintMark()).isEqualTo(new Mark.Hint(0, 1));
 
         story.node("D").restartWithoutRing();
-        story.pass(24 * 3_600_000);
+        story.pass(LONG_MILLIS);
 
         assertThat(valuesOf(story.node("D").hint())).containsExactly("v");
         assertThat(story.counted(Telemetry.Counter.HINT_EXPIRED)).isZero();

@@ -6,6 +6,7 @@ import dev.stator.node.view.SweepSeen;
 import dev.stator.node.wire.FrameBytes;
 import dev.stator.node.wire.WireSettings;
 import dev.stator.ring.DiskId;
+import dev.stator.testkit.TestProfile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * -Dgossip.members=10000} measures a large cluster, and needs {@code -Dtest.jvm=-Xmx12g}.
  */
 class GossipScaleTest {
-    private static final int MEMBERS = Integer.getInteger("gossip.members", 100);
+    private static final int MEMBERS = Integer.getInteger("gossip.members", TestProfile.size(40, 100));
     private static final long SEED = Long.getLong("gossip.seed", 8131);
     private static final int EPOCHS = Integer.getInteger("gossip.epochs", 5);
     private static final int ROUNDS_MAX = 20;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
+import dev.stator.testkit.TestProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class MemberRecordTest {
-    private static final int CASES = 50_000;
+    private static final int CASES = TestProfile.size(5_000, 50_000);
     private static final DiskId DISK_ID = new DiskId(1, 1);
     private static final Profile PROFILE = new Profile(new Endpoint("a", 1, 2), DiskState.OK);
     private static final MemberRecord BORN =

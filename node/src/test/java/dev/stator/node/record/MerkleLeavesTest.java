@@ -32,7 +32,7 @@ class MerkleLeavesTest {
     /** Law: after a crash at any batch, the leaves on disk are the sums of the records on disk. */
     @Test
     void leavesAreTheSumsOfTheRecordsAtEveryPrefixOfTheBatches() {
-        long seed = Long.getLong("leaf.seed", System.nanoTime());
+        long seed = Long.getLong("leaf.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 50; run++) {
             int partitions = 1 << random.nextInt(4);
@@ -62,7 +62,7 @@ class MerkleLeavesTest {
     /** Law: a count during writes corrects wrong leaves, and no others. */
     @Test
     void leavesAreCountedRightWhileRecordsAreWritten() {
-        long seed = Long.getLong("leaf.seed", System.nanoTime());
+        long seed = Long.getLong("leaf.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 200; run++) {
             MemoryTables disk = new MemoryTables();

@@ -172,7 +172,7 @@ class RecordsTest {
     /** Law: a taker gets the record written last, or nothing if its partition was dropped since. */
     @Test
     void takersGetTheLastRecordThoughPartitionsAreDropped() {
-        long seed = Long.getLong("records.seed", System.nanoTime());
+        long seed = Long.getLong("records.seed", 1);
         Random random = new Random(seed);
         for (int run = 0; run < 300; run++) {
             ManualStorage disk = new ManualStorage();

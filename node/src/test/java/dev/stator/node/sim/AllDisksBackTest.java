@@ -12,6 +12,7 @@ import dev.stator.node.port.Table;
 import dev.stator.node.rollback.QuarantineAdvice;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
+import dev.stator.testkit.TestProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * a person has accepted the loss.
  */
 class AllDisksBackTest {
-    private static final int STORIES = 6;
+    private static final int STORIES = TestProfile.size(2, 6);
     private static final int KEYS = 12;
     private static final long APART_NANOS = 25 * SECONDS; // within this time peers store what they have heard
 

@@ -5,9 +5,9 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class Campaign {
     private static final int FAILURES_MAX = 5;
     private static final int FIRST_MAX = 1000;
-    private static final int SHRINK_RUNS_MAX = 300;
-    private static final long SHRINK_SECONDS_MAX = 120;
+    private static final int SHRINK_RUNS_MAX = 200;
+
     private static final String REPLAY = "./mvnw -q -pl node -am test -Dtest=SimulationTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dsim.seed=";
 
@@ -25,23 +25,28 @@ final class Campaign {
     private final List<Simulation.Verdict> failures = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
     private @Nullable IllegalStateException broken;
+    private long next;
+    private long begun;
     private long seeds;
     private long virtualNanos;
     private long events;
     private long nanos;
 
-    /** @param swarms runs only seeds whose swarm matches this pattern */
-    Campaign(String swarms) {
+    /**
+     * @param from the first seed
+     * @param swarms runs only seeds whose swarm matches this pattern
+     */
+    Campaign(long from, String swarms) {
+        this.next = from;
         this.swarms = Pattern.compile(swarms);
     }
 
-    /** Runs the seeds from {@code from} on until {@code isEnough}, or until five have failed. */
-    void run(long from, BooleanSupplier isEnough) throws InterruptedException {
-        AtomicLong next = new AtomicLong(from);
+    /** Runs further seeds until {@code isEnough} holds for the number of begun ones, or until five have failed. */
+    void runUntil(LongPredicate isEnough) throws InterruptedException {
         long begin = System.nanoTime();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            Thread thread = new Thread(() -> work(next, isEnough), "simulation-" + i);
+            Thread thread = new Thread(() -> work(isEnough), "simulation-" + i);
             thread.start();
             threads.add(thread);
         }
@@ -54,12 +59,9 @@ final class Campaign {
         }
     }
 
-    private void work(AtomicLong next, BooleanSupplier isEnough) {
-        while (failures().size() < FAILURES_MAX && !isBroken() && !isEnough.getAsBoolean()) {
-            long seed = next.getAndIncrement();
-            if (!swarms.matcher(Simulation.described(seed)).find()) {
-                continue;
-            }
+    private void work(LongPredicate isEnough) {
+        for (OptionalLong taken = take(isEnough); taken.isPresent(); taken = take(isEnough)) {
+            long seed = taken.getAsLong();
             try {
                 add(Simulation.run(seed, false, line -> {}));
             } catch (RuntimeException | Error e) { // a bug of the simulator itself
@@ -67,6 +69,17 @@ final class Campaign {
                 return;
             }
         }
+    }
+
+    private synchronized OptionalLong take(LongPredicate isEnough) {
+        while (failures.size() < FAILURES_MAX && broken == null && !isEnough.test(begun)) {
+            long seed = next++;
+            if (swarms.matcher(Simulation.described(seed)).find()) {
+                begun++;
+                return OptionalLong.of(seed);
+            }
+        }
+        return OptionalLong.empty();
     }
 
     private synchronized void fail(long seed, Throwable bug) {
@@ -87,10 +100,6 @@ final class Campaign {
 
     synchronized List<Simulation.Verdict> failures() {
         return List.copyOf(failures);
-    }
-
-    private synchronized boolean isBroken() {
-        return broken != null;
     }
 
     synchronized long seeds() {
@@ -120,7 +129,7 @@ final class Campaign {
 
     /** Shrinks the seed, and returns the command that replays the shorter run. */
     static String shrink(long seed) {
-        String trim = Shrinker.shrink(seed, SHRINK_RUNS_MAX, SHRINK_SECONDS_MAX);
+        String trim = Shrinker.shrink(seed, SHRINK_RUNS_MAX);
         return "shrunk: " + REPLAY + seed + " -Dsim.without=" + trim + " -Dsim.trace=true";
     }
 

@@ -9,6 +9,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.ring.Key;
+import dev.stator.testkit.TestProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class FarStoresTest extends LinkStories {
         long checked = 0;
         long inStep = 0;
 
-        for (long seed = from; seed < from + Long.getLong("links.seeds", 8); seed++) {
+        for (long seed = from; seed < from + Long.getLong("links.seeds", TestProfile.size(2, 8)); seed++) {
             FarStores stores = new FarStores(seed);
             for (String violation : stores.run()) {
                 violations.putIfAbsent(seed, violation + "\n");

@@ -8,23 +8,22 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
  * <ol>
  *   <li>Chaos ends earlier.
  *   <li>One fault, user, key or kind of request after another is left out.
- *   <li>Both steps repeat until nothing more can be left out, or the limits are reached.
+ *   <li>Both steps repeat until nothing more can be left out, or the runs are used up.
  * </ol>
  */
 public final class Shrinker {
     private final long seed;
     private final Swarm swarm;
     private final String promise;
-    private final long until;
+
     private int runsLeft;
     private Trim trim = Trim.NONE;
 
-    private Shrinker(long seed, int runsMax, long until) {
+    private Shrinker(long seed, int runsMax) {
         this.seed = seed;
         this.swarm = Simulation.swarmOf(seed);
         this.promise = promiseOf(Simulation.firstViolation(seed, ""));
         this.runsLeft = runsMax;
-        this.until = until;
     }
 
     /**
@@ -32,10 +31,9 @@ public final class Shrinker {
      * violates none.
      *
      * @param runsMax the most runs
-     * @param seconds the longest time
      */
-    public static String shrink(long seed, int runsMax, long seconds) {
-        Shrinker shrinker = new Shrinker(seed, runsMax, System.nanoTime() + seconds * SECONDS);
+    public static String shrink(long seed, int runsMax) {
+        Shrinker shrinker = new Shrinker(seed, runsMax);
         return shrinker.promise.isEmpty() ? "" : shrinker.shrunk().toString();
     }
 
@@ -63,7 +61,7 @@ public final class Shrinker {
     }
 
     private boolean take(Trim shorter) {
-        if (runsLeft <= 0 || System.nanoTime() > until) {
+        if (runsLeft <= 0) {
             return false;
         }
         runsLeft--;

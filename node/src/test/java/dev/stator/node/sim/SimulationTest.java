@@ -3,10 +3,10 @@ package dev.stator.node.sim;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.TestProfile;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
  * {@code moves}.
  */
 class SimulationTest {
-    private static final long SEEDS_QUICK = 40;
-    private static final long SEEDS_USUALLY = 200;
+    private static final long SEEDS = TestProfile.size(20, 200);
     private static final long SEEDS_FOR_RARE_MAX = 600;
     private static final long SEEDS_A_DAY = 100_000_000;
     private static final String SWARMS = System.getProperty("sim.swarms", "");
@@ -51,6 +50,7 @@ class SimulationTest {
             "sent ReadHint",
             "PURGED",
             "PRUNED",
+            "written during its purge",
             "HINT_WEAK",
             "HINT_EXPIRED",
             "seen SUSPECT",
@@ -94,8 +94,8 @@ class SimulationTest {
             return;
         }
 
-        Campaign campaign = new Campaign(SWARMS);
-        campaign.run(Long.getLong("sim.from", isUsual() ? 1 : today()), enough(campaign));
+        Campaign campaign = new Campaign(Long.getLong("sim.from", isUsual() ? 1 : today()), SWARMS);
+        run(campaign);
 
         System.out.println(campaign.report());
         if (!campaign.failures().isEmpty()) {
@@ -126,22 +126,27 @@ class SimulationTest {
         return LocalDate.now(ZoneOffset.UTC).toEpochDay() * SEEDS_A_DAY;
     }
 
-    private static BooleanSupplier enough(Campaign campaign) {
+    private static void run(Campaign campaign) throws InterruptedException {
         Long minutes = Long.getLong("sim.minutes");
         if (minutes != null) {
             long until = System.nanoTime() + minutes * 60 * SECONDS;
-            return () -> System.nanoTime() > until;
+            campaign.runUntil(begun -> System.nanoTime() > until);
+            return;
         }
-        if (isForRareEvents()) {
-            return () -> campaign.seeds() >= (unseen(campaign).isEmpty() ? SEEDS_USUALLY : SEEDS_FOR_RARE_MAX);
+        long seeds = Long.getLong("sim.seeds", SEEDS);
+        campaign.runUntil(begun -> begun >= seeds);
+        while (isForRareEvents()
+                && campaign.failures().isEmpty()
+                && !unseen(campaign).isEmpty()
+                && campaign.seeds() < SEEDS_FOR_RARE_MAX) {
+            long more = campaign.seeds() + 10;
+            campaign.runUntil(begun -> begun >= more);
         }
-        long seeds = Long.getLong("sim.seeds", SEEDS_QUICK);
-        return () -> campaign.seeds() >= seeds;
     }
 
     @Test
     void sameSeedGivesTheSameTrace() {
-        for (long seed = 1; seed <= 2; seed++) {
+        for (long seed = 1; seed <= TestProfile.size(1, 2); seed++) {
             Simulation.Verdict first = Simulation.run(seed, false, line -> {});
             Simulation.Verdict again = Simulation.run(seed, false, line -> {});
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class ShrinkerTest {
     private static final int RUNS_MAX = 100;
-    private static final long SECONDS_MAX = 60;
 
     /** A mutant, loaded with a simulator of its own. */
     private static final class Found {
@@ -43,8 +42,7 @@ class ShrinkerTest {
         }
 
         String shrunk() throws ReflectiveOperationException {
-            return (String) shrinker.getMethod("shrink", long.class, int.class, long.class)
-                    .invoke(null, seed, RUNS_MAX, SECONDS_MAX);
+            return (String) shrinker.getMethod("shrink", long.class, int.class).invoke(null, seed, RUNS_MAX);
         }
     }
 
@@ -64,6 +62,6 @@ class ShrinkerTest {
 
     @Test
     void seedThatBreaksNothingIsNotShrunk() {
-        assertThat(Shrinker.shrink(1, RUNS_MAX, SECONDS_MAX)).isEmpty();
+        assertThat(Shrinker.shrink(1, RUNS_MAX)).isEmpty();
     }
 }
