@@ -30,7 +30,7 @@ final class Ballast {
     }
 
     void remove() throws IOException {
-        Files.delete(file);
+        Files.deleteIfExists(file);
     }
 
     private static long size(File file) {

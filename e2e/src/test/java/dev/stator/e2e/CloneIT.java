@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** FAILURES 6 with real processes: a stopped node's disk is copied, and two processes run on both copies under load. */
 @Tag("long")
+@Tag("alone")
 class CloneIT {
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final long STARTING_NANOS = 8_000_000_000L;
@@ -54,7 +55,7 @@ class CloneIT {
             List<String> command =
                     List.of(Files.readString(process.resolve("cmdline")).split("\0"));
             File workingDirectory = process.resolve("cwd").toRealPath().toFile();
-            crowd.start(alone);
+            crowd.startAtFullPace(alone);
             Nemesis.pause(2_000);
             crowd.stop();
             cluster.stator("stop", node.name()).orFail();
@@ -125,7 +126,7 @@ class CloneIT {
         cluster.stator("stop", name).orFail();
         cluster.stator("start", name, "--accept-rollback").orFail();
         cluster.awaitFullReplication(90);
-        crowd.start(after);
+        crowd.startAtFullPace(after);
         Nemesis.pause(2_000);
         crowd.stop();
         System.out.println("after: " + after);

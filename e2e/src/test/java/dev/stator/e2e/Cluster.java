@@ -38,7 +38,11 @@ final class Cluster implements AutoCloseable {
             """;
 
     /** One node as {@code cluster.json} describes it. */
-    record Node(String name, long pid, String url, String admin, String data) {}
+    record Node(String name, long pid, String url, String admin, String data) {
+        boolean isAlive() {
+            return ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
+        }
+    }
 
     private final Shell shell;
     private final Path data;
@@ -69,13 +73,14 @@ final class Cluster implements AutoCloseable {
         return upWith(Map.of("STATOR_DISK_CAPACITY_BYTES", Long.toString(capacityBytes)), directory, manifest);
     }
 
-    /**
-     * Starts a cluster whose first node has a disk of its own. The test must check first that such a disk can be made.
-     */
+    /** Starts a cluster whose first node has a disk of its own, where such a disk can be made. */
     static Cluster upWith(SmallDisk disk, Map<String, String> variables, Path directory, String manifest) {
         Shell shell = Shell.in(directory);
         variables.forEach(shell::set);
-        return up(directory, manifest, shell, words -> shell.bash(disk.mountedFor(words), 120));
+        shell.set("STATOR_WRITE_BUFFER_BYTES", "1048576"); // RocksDB reserves as much for its log
+        return disk.isPossible()
+                ? up(directory, manifest, shell, words -> shell.bash(disk.mountedFor(words), Eventually.GUARD_SECONDS))
+                : up(shell, directory, manifest);
     }
 
     /** Starts so many nodes with the default settings and JVM options, which may take minutes. */
@@ -150,6 +155,11 @@ final class Cluster implements AutoCloseable {
 
     /** Returns the sum over all labels, which is 0 without any. Fails if the node does not know the name. */
     double metric(int index, String name) {
+        return metric(index, name, "");
+    }
+
+    /** Returns the sum over the samples that have a label with this value, or over all for an empty value. */
+    double metric(int index, String name, String label) {
         List<String> lines = answer(index, "/metrics")
                 .lines()
                 .filter(line -> line.startsWith(name + " ")
@@ -160,7 +170,7 @@ final class Cluster implements AutoCloseable {
             throw new AssertionError(node(index).name() + " has no metric " + name);
         }
         return lines.stream()
-                .filter(line -> !line.startsWith("#"))
+                .filter(line -> !line.startsWith("#") && (label.isEmpty() || line.contains('"' + label + '"')))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum();
     }
@@ -262,6 +272,25 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Ends a node with SIGTERM. It stays down until {@link #start}. */
+    void stop(int index) {
+        inProcess("stop", node(index).name()).orFail();
+    }
+
+    /** Ends a node with SIGKILL. It stays down until {@link #start}. */
+    void kill(int index) {
+        inProcess("stop", node(index).name(), "--kill").orFail();
+    }
+
+    /** Starts a node that is down, and returns once it serves. */
+    void start(int index) {
+        Shell.Result started = inProcess("start", node(index).name());
+        if (!started.err().contains("It may only need longer")) { // the command waits for a minute only
+            started.orFail();
+        }
+        Eventually.await("the start of node " + index).until(() -> isReady(index));
+    }
+
     /** Kills a node with SIGKILL. Returns once the supervisor has started it again under another pid. */
     void killAndAwaitReturn(int index) {
         Node before = node(index);
@@ -269,7 +298,7 @@ final class Cluster implements AutoCloseable {
         awaitReturn(before, index);
     }
 
-    private void awaitReturn(Node before, int index) {
+    void awaitReturn(Node before, int index) {
         Eventually.await("the restart of " + before.name())
                 .until(() -> node(index).pid() != before.pid() && isReady(index));
     }
@@ -355,7 +384,7 @@ final class Cluster implements AutoCloseable {
 
     /** Returns what {@code stator status} prints for each node, in the order of the nodes. */
     JsonNode status() throws IOException {
-        return JSON.readTree(stator("status", "--json").orFail().out()).path("nodes");
+        return JSON.readTree(inProcess("status", "--json").orFail().out()).path("nodes");
     }
 
     /** Returns what a node reports about itself and the other nodes. */
@@ -378,7 +407,7 @@ final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        stator("down");
+        inProcess("down");
         for (Node node : Files.exists(data.resolve("cluster.json")) ? nodes() : List.<Node>of()) {
             ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly);
         }

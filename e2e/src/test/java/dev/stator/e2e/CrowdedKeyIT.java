@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stay bounded.
  */
 @Tag("long")
+@Tag("alone")
 class CrowdedKeyIT {
     private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
     private static final Key HOT = Key.of("hot");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Under steady puts with a TTL, disk use stays below the level that SIZING.md gives, with real processes. {@code
+ * Under steady puts with a TTL, the keys and the files of a node level off, with real processes. {@code
  * -Dexpiry.seconds}, {@code -Dexpiry.puts} (a second) and {@code -Dexpiry.bytes} make it a longer measurement.
  */
 @Tag("ci")
@@ -32,9 +32,9 @@ class ExpiryIT {
             "STATOR_WRITE_BUFFER_BYTES", Integer.toString(1 << 20));
     private static final WriteOptions TTL = WriteOptions.PLAIN.withTtl(Duration.ofSeconds(1));
 
-    private static final int SECONDS = Integer.getInteger("expiry.seconds", 150);
-    private static final int PUTS_PER_SECOND = Integer.getInteger("expiry.puts", 50);
-    private static final int VALUE_BYTES = Integer.getInteger("expiry.bytes", 8 << 10);
+    private static final int SECONDS_MIN = Integer.getInteger("expiry.seconds", 0);
+    private static final int PUTS_PER_SECOND = Integer.getInteger("expiry.puts", 25);
+    private static final int VALUE_BYTES = Integer.getInteger("expiry.bytes", 16 << 10);
 
     /** The TTL, 10 s until no older message is under way, 20 s for a drain, three sweeps, and two slow passes. */
     private static final int STAY_SECONDS_MAX = 100;
@@ -42,8 +42,24 @@ class ExpiryIT {
     /** Files also hold what compaction has not freed yet. */
     private static final double FILES_FACTOR = 2;
 
-    /** Of all bytes that were put. In a short run, a node that frees nothing would still be below the level. */
-    private static final double FILES_SHARE_MAX = 0.75;
+    /** Of all bytes that were put. The files of a node that frees nothing hold all of them but a few MiB. */
+    private static final double FILES_SHARE_MAX = 2 / 3.0;
+
+    /** A node has levelled off when it has grown by at most this share of what was put in the last half minute. */
+    private static final double GROWTH_SHARE_MAX = 0.25;
+
+    private static final int GROWTH_SECONDS = 30;
+
+    /** What a node holds after so many puts. */
+    private record Reading(int puts, double keys, double fileBytes) {
+        boolean hasLevelledOffSince(Reading earlier) {
+            double growthMax = GROWTH_SHARE_MAX * (puts - earlier.puts);
+            return keys - earlier.keys <= growthMax
+                    && fileBytes - earlier.fileBytes <= growthMax * VALUE_BYTES
+                    && fileBytes <= FILES_FACTOR * keys * VALUE_BYTES
+                    && fileBytes <= FILES_SHARE_MAX * puts * VALUE_BYTES;
+        }
+    }
 
     @TempDir
     private Path directory;
@@ -51,37 +67,39 @@ class ExpiryIT {
     @Test
     void diskUseLevelsOffUnderSteadyPutsWithATtl() throws Exception {
         try (Cluster cluster = Cluster.upWith(SHORT, directory, THREE);
-                StatorClient client = cluster.client()) {
+                StatorClient client = cluster.patientClient()) {
             SplittableRandom random = new SplittableRandom(33);
-            List<Double> keptPuts = new ArrayList<>();
-            List<Double> fileBytes = new ArrayList<>();
-            long begun = System.nanoTime();
+            List<Reading> readings = new ArrayList<>();
 
-            for (int second = 1; second <= SECONDS; second++) {
+            for (int second = 1; second <= SECONDS_MIN || !haveLevelledOff(readings); second++) {
+                long begun = System.nanoTime();
                 put(client, second, random);
-                Nemesis.pause((int) Math.max(0, 1_000L * second - (System.nanoTime() - begun) / 1_000_000));
+                Reading reading = read(cluster, second * PUTS_PER_SECOND);
+                readings.add(reading);
                 if (second % 10 == 0) {
-                    double kept = second * PUTS_PER_SECOND - cluster.metric(0, "stator_purged_total");
-                    double bytes = cluster.metric(0, "stator_rocksdb_total_sst_files_size")
-                            + cluster.metric(0, "stator_rocksdb_total_blob_file_size");
-                    keptPuts.add(kept);
-                    fileBytes.add(bytes);
-                    System.out.printf(
-                            "expiry: after %d s, %d puts, %.0f kept, %.1f MB in files, last pass %.1f s%n",
-                            (System.nanoTime() - begun) / 1_000_000_000,
-                            second * PUTS_PER_SECOND,
-                            kept,
-                            bytes / 1e6,
-                            cluster.metric(0, "stator_pass_seconds"));
+                    System.out.println("expiry: " + reading);
                 }
-            }
 
-            double level = (double) STAY_SECONDS_MAX * PUTS_PER_SECOND;
-            assertThat(keptPuts).allMatch(kept -> kept <= level);
-            assertThat(fileBytes.subList(fileBytes.size() - 3, fileBytes.size()))
-                    .anyMatch(bytes -> bytes <= FILES_FACTOR * level * VALUE_BYTES)
-                    .anyMatch(bytes -> bytes <= FILES_SHARE_MAX * SECONDS * PUTS_PER_SECOND * VALUE_BYTES);
+                assertThat(reading.keys()).isLessThanOrEqualTo(STAY_SECONDS_MAX * PUTS_PER_SECOND);
+                assertThat(second)
+                        .as("seconds of puts without a level; the node holds %s", reading)
+                        .isLessThan(SECONDS_MIN + Eventually.GUARD_SECONDS);
+                Nemesis.pause((int) Math.max(0, 1_000 - (System.nanoTime() - begun) / 1_000_000));
+            }
         }
+    }
+
+    private static boolean haveLevelledOff(List<Reading> readings) {
+        int last = readings.size() - 1;
+        return last >= GROWTH_SECONDS && readings.get(last).hasLevelledOffSince(readings.get(last - GROWTH_SECONDS));
+    }
+
+    private static Reading read(Cluster cluster, int puts) {
+        return new Reading(
+                puts,
+                puts - cluster.metric(0, "stator_purged_total"),
+                cluster.metric(0, "stator_rocksdb_total_sst_files_size")
+                        + cluster.metric(0, "stator_rocksdb_total_blob_file_size"));
     }
 
     /** Random bytes cannot be compressed. */

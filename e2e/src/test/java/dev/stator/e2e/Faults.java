@@ -1,5 +1,7 @@
 package dev.stator.e2e;
 
+import static org.assertj.core.api.Assumptions.assumeThat;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -9,11 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Injects faults of a machine into single nodes: a wrong wall clock, and failing fsyncs. The library {@code faults.c}
@@ -21,8 +20,7 @@ import java.util.concurrent.TimeUnit;
  * compiler.
  */
 final class Faults {
-    static final String WHY_NONE = "wrong clocks and fsyncs that fail need Linux and a C compiler, cc";
-
+    private static final int NODES = 5;
     private static final int AHEAD = 0;
     private static final int DRIFT = 8;
     private static final int FAILING = 16;
@@ -37,36 +35,37 @@ final class Faults {
         this.orders = orders;
     }
 
-    /** @param nodes names of the nodes that may get faults */
-    static Optional<Faults> in(Path directory, List<String> nodes) throws IOException, InterruptedException {
-        if (!System.getProperty("os.name").equals("Linux")) {
-            return Optional.empty();
+    /** Builds the library in this directory, for the nodes of {@link Cluster#FIVE}. */
+    static Faults in(Path directory) throws IOException {
+        Faults faults = new Faults(directory.resolve("libfaults.so"), directory.resolve("faults"));
+        Shell shell = new Shell(directory);
+        if (shell.bash("[ $(uname) = Linux ] && command -v cc", Eventually.GUARD_SECONDS)
+                        .exit()
+                == 0) {
+            try (InputStream text = Objects.requireNonNull(Faults.class.getResourceAsStream("faults.c"))) {
+                Files.copy(text, directory.resolve("faults.c"));
+            }
+            shell.bash("cc -shared -fPIC -O2 -o libfaults.so faults.c -ldl", Eventually.GUARD_SECONDS)
+                    .orFail();
+            Files.createDirectory(faults.orders);
+            for (int node = 0; node < NODES; node++) {
+                Files.write(faults.orders.resolve("cart-std-" + node), new byte[BYTES]);
+            }
         }
-        Path source = directory.resolve("faults.c");
-        Path library = directory.resolve("libfaults.so");
-        try (InputStream text = Objects.requireNonNull(Faults.class.getResourceAsStream("faults.c"))) {
-            Files.copy(text, source);
-        }
-        Process compiler = new ProcessBuilder(
-                        "bash",
-                        "-c",
-                        "command -v cc && cc -shared -fPIC -O2 -o '" + library + "' '" + source + "' -ldl")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        if (!compiler.waitFor(60, TimeUnit.SECONDS) || compiler.exitValue() != 0) {
-            return Optional.empty();
-        }
-        Path orders = Files.createDirectory(directory.resolve("faults"));
-        for (String node : nodes) {
-            Files.write(orders.resolve(node), new byte[BYTES]);
-        }
-        return Optional.of(new Faults(library, orders));
+        return faults;
+    }
+
+    void assumePossible() {
+        assumeThat(Files.exists(library))
+                .as("wrong clocks and failing fsyncs need Linux and a C compiler, cc")
+                .isTrue();
     }
 
     /** Returns the environment variables that the cluster's processes need. */
     Map<String, String> variables() {
-        return Map.of("LD_PRELOAD", library.toString(), "STATOR_TEST_FAULTS", orders.toString());
+        return Files.exists(library)
+                ? Map.of("LD_PRELOAD", library.toString(), "STATOR_TEST_FAULTS", orders.toString())
+                : Map.of();
     }
 
     /** Sets the node's wall clock ahead of the machine's by this time, or behind it if the time is negative. */

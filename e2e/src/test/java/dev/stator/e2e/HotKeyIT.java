@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * memory, and the latency of operations on other keys before and during the load. {@code -Dhot.seconds=30} runs longer.
  */
 @Tag("long")
+@Tag("alone")
 class HotKeyIT {
     private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
     private static final Key HOT = Key.of("hot");
@@ -123,7 +124,7 @@ class HotKeyIT {
     }
 
     private static void work(Crowd crowd, Tally tally, int seconds) throws Exception {
-        crowd.start(tally);
+        crowd.startAtFullPace(tally);
         Nemesis.pause(1000 * seconds);
         crowd.stop();
     }

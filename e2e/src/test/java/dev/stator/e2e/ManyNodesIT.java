@@ -11,18 +11,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Thirty nodes serve while one after the other is killed, suspended or stopped. */
 @Tag("long")
+@Tag("alone")
 class ManyNodesIT {
     @Test
     void faultsOfSingleNodesLoseAndRefuseNoWrite(@TempDir Path directory) throws Exception {
         SplittableRandom random = new SplittableRandom(1);
-        Tally tally = new Tally(7_000_000_000L);
+        Tally tally = new Tally();
         try (Cluster cluster = Cluster.upWithNodes(30, directory);
                 StatorClient client = cluster.client();
                 Crowd crowd = new Crowd(client, random)) {
             cluster.awaitFullReplication(600);
 
             crowd.start(tally);
-            new Nemesis(cluster, Wires.none(), random.split(), 10).strikeFor(120);
+            new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeFor(120);
             crowd.stop();
             System.out.printf("30 nodes: %s, p99 %.0f ms%n", tally, tally.p99Millis());
             cluster.awaitFullReplication(600);

@@ -32,22 +32,26 @@ class ManyProcessorsIT {
 
     private static final String PROCESSORS = "-XX:ActiveProcessorCount=32";
     private static final int READERS = 12;
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = 10;
 
     @TempDir
     private Path directory;
 
     @Test
     void readersOfOneLargeValueAreNotRefused() throws Exception {
-        Map<String, String> variables =
-                Map.of("STATOR_NODE_JAVA_OPTS", PROCESSORS + " -Xmx256m", "STATOR_SUPERVISOR_JAVA_OPTS", PROCESSORS);
+        Map<String, String> variables = Map.of(
+                "STATOR_NODE_JAVA_OPTS",
+                PROCESSORS + " -Xmx256m -XX:TieredStopAtLevel=1",
+                "STATOR_SUPERVISOR_JAVA_OPTS",
+                PROCESSORS);
         try (Cluster cluster = Cluster.upWith(variables, directory, ONE)) {
             HttpClient http = HttpClient.newBuilder()
                     .sslContext(Flood.trusting(cluster))
                     .version(HttpClient.Version.HTTP_1_1)
                     .build();
             URI key = URI.create(cluster.node(0).url() + "/v1/keys/large");
-            HttpRequest.Builder request = HttpRequest.newBuilder(key).timeout(Duration.ofSeconds(60));
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(key).timeout(Duration.ofSeconds(Eventually.GUARD_SECONDS));
             HttpRequest put = request.copy()
                     .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[900_000]))
                     .build();

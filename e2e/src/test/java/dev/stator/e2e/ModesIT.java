@@ -2,56 +2,82 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.Key;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes of a store that keeps only the last write and acknowledges writes before the fsync. */
 @Tag("ci")
+@Phases
 class ModesIT {
-    private static final String STORE = """
-            apiVersion: stator.dev/v1alpha1
-            kind: KeyValueStore
-            metadata: {name: cart}
-            spec:
-              conflictResolution: LastWriteWins
-              durability: Buffered
-              partitions: 64
-              nodePools:
-              - {name: std, replicas: 3, capacityWeight: 100, storage: {size: 1Gi}}
-            """;
+    private Cluster cluster;
 
-    @TempDir
-    private Path directory;
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        String modes = "spec:\n  conflictResolution: LastWriteWins\n  durability: Buffered";
+        cluster = Cluster.up(directory, AbandonedWrites.FOUR.replace("spec:", modes));
+    }
+
+    @AfterAll
+    void stop() {
+        cluster.close();
+    }
 
     @Test
-    void lastOfTwoConcurrentWritesWinsAndSurvivesKilledProcesses() throws Exception {
-        History history = new History("client", 20);
-        try (Cluster cluster = Cluster.up(directory, STORE);
-                StatorClient client = cluster.client()) {
-            String emptyContext = contextOfNothing(cluster);
-            cluster.stator("put", "k", "one", "--context", emptyContext).orFail();
-            cluster.stator("put", "k", "two", "--context", emptyContext).orFail();
-            assertThat(cluster.stator("get", "k").orFail().out()).isEqualTo("two");
-            cluster.stator("delete", "k").orFail();
-            assertThat(cluster.stator("get", "k").exit()).isEqualTo(4);
+    @Order(1)
+    void lastOfTwoConcurrentWritesWins() throws InterruptedException {
+        String emptyContext = contextOfNothing();
 
+        succeed("put", "k", "one", "--context", emptyContext);
+        succeed("put", "k", "two", "--context", emptyContext);
+
+        assertThat(succeed("get", "k").out()).isEqualTo("two");
+        succeed("delete", "k");
+        try (StatorClient client = cluster.patientClient()) {
+            assertThat(client.blocking().get(Key.of("k"))).isInstanceOf(ReadResult.NotFound.class);
+        }
+    }
+
+    @Test
+    @Order(2)
+    void writeThatWasGivenUpUndoesNoLaterOne() throws Exception {
+        AbandonedWrites.assertUndoNoLaterWrite(cluster);
+    }
+
+    /** A killed process loses no data that it has passed to the kernel. */
+    @Test
+    @Order(3)
+    void acknowledgedWritesSurviveKilledProcesses() throws InterruptedException {
+        History history = new History("client", 20);
+        try (StatorClient client = cluster.patientClient()) {
             for (int i = 0; i < 200; i++) {
                 history.putNext(client.blocking());
             }
-            cluster.killAllAndAwaitReturn(() -> {}); // a killed process loses no data that it has passed to the kernel
 
+            cluster.killAllAndAwaitReturn(() -> {});
+
+            cluster.awaitFullReplication();
             assertThat(history.refused()).isEmpty();
             assertThat(history.violations(client.blocking())).isEmpty();
         }
     }
 
-    private static String contextOfNothing(Cluster cluster) {
+    private Shell.Result succeed(String command, String... arguments) {
+        return Eventually.await(command).until(() -> cluster.inProcess(command, arguments), ran -> ran.exit() == 0);
+    }
+
+    private String contextOfNothing() {
         String url = cluster.node(0).url() + "/v1/keys/k";
         String command = "curl -sS --cacert " + cluster.ca() + " -o /dev/null -D - " + url
                 + " | tr -d '\\r' | sed -n 's/^stator-context: //Ip'";
-        return cluster.bash(command).orFail().out().strip();
+        return Eventually.await("a context")
+                .until(() -> cluster.bash(command).out().strip(), text -> !text.isEmpty());
     }
 }

@@ -13,20 +13,22 @@ final class Nemesis {
 
     private final Cluster cluster;
     private final Wires wires;
+    private final Crowd crowd;
     private final SplittableRandom random;
     private final int secondsMax;
     private final List<Trouble> kinds = new ArrayList<>();
-    private final List<String> faults = new ArrayList<>();
     private final long start = System.nanoTime();
     private int next;
 
     /**
      * @param wires relays before the nodes; without them no node is cut off
+     * @param crowd is at work; each fault begins in a burst of its requests
      * @param secondsMax the longest time that one fault lasts; at least 1
      */
-    Nemesis(Cluster cluster, Wires wires, SplittableRandom random, int secondsMax) {
+    Nemesis(Cluster cluster, Wires wires, Crowd crowd, SplittableRandom random, int secondsMax) {
         this.cluster = cluster;
         this.wires = wires;
+        this.crowd = crowd;
         this.random = random;
         this.secondsMax = secondsMax;
         for (Trouble kind : Trouble.values()) {
@@ -50,6 +52,7 @@ final class Nemesis {
         int node = random.nextInt(cluster.nodes().size());
         int seconds = random.nextInt(1, secondsMax + 1);
         tell(cluster.node(node).name() + " " + kind + (kind == Trouble.KILLED ? "" : " for " + seconds + " s"));
+        crowd.beginBurst();
         switch (kind) {
             case KILLED -> cluster.killAndAwaitReturn(node);
             case STANDING_STILL -> {
@@ -61,10 +64,9 @@ final class Nemesis {
                 }
             }
             case STOPPED -> {
-                String name = cluster.node(node).name();
-                cluster.stator("stop", name).orFail();
+                cluster.stop(node);
                 pause(seconds * 1_000);
-                cluster.stator("start", name).orFail();
+                cluster.start(node);
             }
             case CUT_OFF, UNREACHABLE -> {
                 wires.hold(node, kind == Trouble.UNREACHABLE);
@@ -75,13 +77,13 @@ final class Nemesis {
                 }
             }
         }
-        Eventually.within(60, "readiness of node " + node + " after " + kind).until(() -> cluster.isReady(node));
+        Eventually.await("readiness of node " + node + " after " + kind).until(() -> cluster.isReady(node));
         tell("the node is ready again");
         pause(CALM_MILLIS);
     }
 
-    void tell(String what) {
-        faults.add(String.format("%6.1f s  %s", (System.nanoTime() - start) / 1e9, what));
+    private void tell(String what) {
+        System.out.printf("%6.1f s  %s%n", (System.nanoTime() - start) / 1e9, what);
     }
 
     /** Waits for this time. */
@@ -90,10 +92,5 @@ final class Nemesis {
         if (isOver) {
             throw new IllegalStateException("the latch was counted down");
         }
-    }
-
-    /** Returns each fault with its time. */
-    List<String> faults() {
-        return faults;
     }
 }

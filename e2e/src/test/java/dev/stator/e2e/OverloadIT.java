@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * answers and stored values, not speed; {@code stator bench --overload 10} measures speed.
  */
 @Tag("long")
+@Tag("alone")
 class OverloadIT {
     private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
     private static final int PUTS = 12_000;

@@ -34,28 +34,28 @@ class RollbackIT {
     @Test
     void nodeWithAnOlderDiskServesNothingUntilItsDiskReturnsOrAHumanAcceptsTheLoss() throws Exception {
         try (Cluster cluster = Cluster.up(directory, Cluster.FIVE);
-                StatorClient client = cluster.client()) {
+                StatorClient client = cluster.patientClient()) {
             BlockingClient user = client.blocking();
             Cluster.Node back = cluster.node(BACK);
             Path disk = Path.of(back.data());
             Path older = directory.resolve("older");
             Path newer = directory.resolve("newer");
             putAll(user, "first");
-            cluster.stator("stop", back.name()).orFail();
+            cluster.stop(BACK);
             copy(disk, older);
-            cluster.stator("start", back.name()).orFail();
+            cluster.start(BACK);
             putAll(user, "second");
-            Thread.sleep(3_000); // the node gossips how many writes it has synced
-            cluster.stator("stop", back.name()).orFail();
+            awaitGossip(cluster);
+            cluster.stop(BACK);
             copy(disk, newer);
 
             replace(disk, older);
-            Shell.Result start = cluster.stator("start", back.name());
+            Shell.Result start = cluster.inProcess("start", back.name());
 
             assertThat(start.exit()).isNotZero();
             assertThat(start.err()).contains("in doubt").contains("docs/OPERATIONS.md");
             assertIsQuarantined(cluster);
-            Eventually.within(60, "the advice of the node, which depends on the other owners")
+            Eventually.await("the advice of the node, which depends on the other owners")
                     .until(() -> cluster.statusOf(BACK)
                             .path("inDoubtAdvice")
                             .asText()
@@ -68,24 +68,24 @@ class RollbackIT {
             putAll(user, "third");
             assertAll(user, "third");
             cluster.signal(BACK, "KILL"); // the node has stored the quarantine on its disk
-            Eventually.within(30, "the restart of the node, still in doubt")
+            Eventually.await("the restart of the node, still in doubt")
                     .ignoreExceptions()
                     .until(() -> cluster.statusOf(BACK).has("inDoubt"));
 
-            cluster.stator("stop", back.name()).orFail();
+            cluster.stop(BACK);
             replace(disk, newer);
-            cluster.stator("start", back.name()).orFail();
+            cluster.start(BACK);
             assertThat(cluster.isReady(BACK)).isTrue();
-            cluster.awaitFullReplication(60);
+            cluster.awaitFullReplication();
             assertAll(user, "third");
 
-            cluster.stator("stop", back.name()).orFail();
+            cluster.stop(BACK);
             replace(disk, older);
-            cluster.stator("start", back.name(), "--accept-rollback").orFail();
+            cluster.inProcess("start", back.name(), "--accept-rollback").orFail();
             assertThat(cluster.isReady(BACK)).isTrue();
-            cluster.awaitFullReplication(60);
+            cluster.awaitFullReplication();
             assertAll(user, "third");
-            try (StatorClient accepted = cluster.clientOf(cluster.node(BACK))) {
+            try (StatorClient accepted = cluster.patientClientOf(cluster.node(BACK))) {
                 assertAll(accepted.blocking(), "third");
             }
         }
@@ -93,6 +93,7 @@ class RollbackIT {
 
     /** The node with the newest disk is not quarantined: no other node remembers later writes of it. */
     @Tag("long")
+    @Tag("alone")
     @Test
     void nodesWithOlderDisksKeepTheirDataUntilAHumanAcceptsTheLoss() throws Exception {
         try (Cluster cluster = Cluster.up(directory, "");
@@ -101,12 +102,12 @@ class RollbackIT {
             putAll(user, "first");
             for (Cluster.Node node : cluster.nodes()) {
                 Thread.sleep(22_000); // until the other nodes have stored the node's progress
-                cluster.stator("stop", node.name()).orFail();
+                cluster.inProcess("stop", node.name()).orFail();
                 copy(Path.of(node.data()), directory.resolve("copy-" + node.name()));
-                cluster.stator("start", node.name()).orFail();
+                cluster.inProcess("start", node.name()).orFail();
                 putAll(user, "then " + node.name());
             }
-            cluster.stator("down").orFail();
+            cluster.inProcess("down").orFail();
             for (Cluster.Node node : cluster.nodes()) {
                 replace(Path.of(node.data()), directory.resolve("copy-" + node.name()));
             }
@@ -126,11 +127,11 @@ class RollbackIT {
                 assertThat(again.blocking().get(key(0))).isInstanceOf(ReadResult.Failed.class);
                 for (Cluster.Node node : cluster.nodes()) {
                     if (!node.name().equals(last)) {
-                        cluster.stator("stop", node.name()).orFail();
-                        cluster.stator("start", node.name(), "--accept-rollback");
+                        cluster.inProcess("stop", node.name()).orFail();
+                        cluster.inProcess("start", node.name(), "--accept-rollback");
                     }
                 }
-                cluster.awaitFullReplication(60);
+                cluster.awaitFullReplication();
                 for (int i = 0; i < KEYS; i++) {
                     assertThat(again.blocking().get(key(i))).isInstanceOf(ReadResult.Found.class);
                 }
@@ -140,14 +141,21 @@ class RollbackIT {
         }
     }
 
+    /** Waits until the node has told the others how many writes it has synced. At rest, its messages are gossip. */
+    private static void awaitGossip(Cluster cluster) {
+        cluster.awaitFullReplication();
+        double before = cluster.metric(BACK, "stator_internode_total", "message_received");
+        Eventually.await("gossip")
+                .until(() -> cluster.metric(BACK, "stator_internode_total", "message_received") > before + 20);
+    }
+
     private static void assertIsQuarantined(Cluster cluster) throws IOException {
         Cluster.Node node = cluster.node(BACK);
         assertThat(cluster.isReady(BACK)).isFalse();
-        assertThat(cluster.bash("curl -sS -m 2 " + node.admin() + "/readyz").out())
+        assertThat(cluster.bash("curl -sS " + node.admin() + "/readyz").out())
                 .contains("the node is quarantined: peers have seen");
-        assertThat(cluster.bash("curl -sS -m 2 " + node.admin() + "/metrics").out())
-                .contains("stator_in_doubt 1.0");
-        Eventually.within(60, "the other nodes report the node as in doubt")
+        assertThat(cluster.bash("curl -sS " + node.admin() + "/metrics").out()).contains("stator_in_doubt 1.0");
+        Eventually.await("the other nodes report the node as in doubt")
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
                     for (JsonNode member : cluster.statusOf(0).path("members")) {
@@ -156,7 +164,7 @@ class RollbackIT {
                         }
                     }
                 });
-        assertThat(cluster.stator("status").orFail().out())
+        assertThat(cluster.inProcess("status").orFail().out())
                 .contains(node.name() + " is quarantined (in doubt) and serves no requests");
     }
 
@@ -168,11 +176,7 @@ class RollbackIT {
 
     private static void assertAll(BlockingClient client, String value) throws InterruptedException {
         for (int i = 0; i < KEYS; i++) {
-            int number = i;
-            assertThat(client.get(key(i)))
-                    .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
-                            .as("key " + number)
-                            .isEqualTo(bytes(value)));
+            assertThat(ChaosUser.bytesIn(client.get(key(i)))).as("key " + i).containsOnly(bytes(value));
         }
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * latency.
  */
 @Tag("long")
+@Tag("alone")
 class SlowNodeIT {
     private static final int SLOW_NODE = 1;
     private static final int SLOW_MILLIS = 200;

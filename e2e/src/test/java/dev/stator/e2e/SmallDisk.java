@@ -1,9 +1,10 @@
 package dev.stator.e2e;
 
+import static org.assertj.core.api.Assumptions.assumeThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -12,31 +13,37 @@ import java.util.stream.Collectors;
  * mount.
  */
 final class SmallDisk {
-    static final String WHY_NONE =
-            "a file system of its own for one node needs Linux, unshare, nsenter, and the right to mount (root)";
+    static final long BYTES = 128L << 20;
 
     private final Path where;
-    private final long bytes;
+    private final boolean isPossible;
 
-    SmallDisk(Path where, long bytes) {
+    private SmallDisk(Path where, boolean isPossible) {
         this.where = where;
-        this.bytes = bytes;
+        this.isPossible = isPossible;
     }
 
-    /** Returns whether this process may mount such a file system. */
-    static boolean canBeMade(Path directory) throws IOException, InterruptedException {
+    /** Describes the disk of the first node of the cluster that will start in this directory. */
+    static SmallDisk ofFirstNode(Path directory) {
         String probe = "command -v nsenter && unshare -m mount -t tmpfs none '" + directory + "'";
-        Process process = new ProcessBuilder("bash", "-c", probe)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
+        Shell.Result probed = new Shell(directory).bash(probe, Eventually.GUARD_SECONDS);
+        return new SmallDisk(Cluster.dataOfFirstNode(directory, "std"), probed.exit() == 0);
+    }
+
+    boolean isPossible() {
+        return isPossible;
+    }
+
+    void assumePossible() {
+        assumeThat(isPossible)
+                .as("a file system for one node needs Linux, unshare, nsenter, and the right to mount (root)")
+                .isTrue();
     }
 
     /** Returns a command that runs these words with the disk mounted. */
     String mountedFor(List<String> stator) {
         String words = stator.stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        return "mkdir -p '" + where + "' && unshare -m bash -c \"mount -t tmpfs -o size=" + bytes + ",mode=700 none '"
+        return "mkdir -p '" + where + "' && unshare -m bash -c \"mount -t tmpfs -o size=" + BYTES + ",mode=700 none '"
                 + where + "' && exec ./stator " + words + "\"";
     }
 
@@ -52,7 +59,7 @@ final class SmallDisk {
         private Hog(long supervisor) throws IOException {
             this.supervisor = supervisor;
             this.process =
-                    inside("while :; do dd if=/dev/zero bs=4k of=ballast oflag=append conv=notrunc; sleep 0.02; done");
+                    inside("while :; do dd if=/dev/zero bs=4k of=ballast oflag=append conv=notrunc; sleep 0.1; done");
         }
 
         /** Runs a script in the nodes' mount namespace, since other processes do not see the disk. */

@@ -1,5 +1,7 @@
 package dev.stator.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.stator.client.ReadResult;
 import dev.stator.client.WriteResult;
 import java.util.ArrayList;
@@ -9,6 +11,9 @@ import java.util.List;
 /** Counts the outcomes of operations, and how long they take. Any thread may call it. */
 final class Tally {
     private static final int TOLD_MAX = 40;
+
+    /** The client's deadline of 5 s, its wait for a last answer, and the time that a thread may take to wake. */
+    private static final long LATE_NANOS = 7_000_000_000L;
 
     private final long nanosMax;
     private long operations;
@@ -21,6 +26,10 @@ final class Tally {
     private long[] took = new long[1024];
     private final List<String> notDone = new ArrayList<>();
     private final List<String> late = new ArrayList<>();
+
+    Tally() {
+        this(LATE_NANOS);
+    }
 
     /** @param nanosMax an operation that takes longer is late */
     Tally(long nanosMax) {
@@ -76,6 +85,12 @@ final class Tally {
     void awaitSuccesses(int more) {
         long wanted = successes() + more;
         Eventually.await(more + " more operations that succeed").until(() -> successes() >= wanted);
+    }
+
+    /** Demands availability, so only a test with the tag "alone" may call it. */
+    void assertAllSucceededInTime() {
+        assertThat(notDone()).as("operations that failed").isEmpty();
+        assertThat(late()).as("operations past the deadline").isEmpty();
     }
 
     /** Returns how many of a thousand operations did not succeed. */

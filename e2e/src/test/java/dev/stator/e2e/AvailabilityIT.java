@@ -1,0 +1,137 @@
+package dev.stator.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Requests succeed in time while a store of five nodes has faults and changes, and nodes at rest cost little. This is
+ * only true with processors to spare, so the class runs alone.
+ */
+@Tag("ci")
+@Tag("alone")
+@Phases
+class AvailabilityIT {
+    private Faults faults;
+    private StoreUnderLoad store;
+
+    /** Has the default settings and JVM options and gets no request. Its JVMs come to rest during the other tests. */
+    private Cluster idle;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        idle = Cluster.upWithNodes(3, Files.createDirectory(directory.resolve("idle")));
+        faults = Faults.in(directory);
+        store = new StoreUnderLoad(Cluster.upWith(faults.variables(), directory, Cluster.FIVE), directory, 48);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        idle.close();
+        store.close();
+    }
+
+    @AfterEach
+    void checkAnswers() {
+        store.assertNoAnswerWasWrong();
+    }
+
+    @Test
+    @Order(1)
+    void addingReplacingAndRemovingNodesFailsNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.changeNodes(tally);
+
+        tally.assertAllSucceededInTime();
+    }
+
+    @Test
+    @Order(2)
+    void killedSuspendedStoppedAndCutOffNodesFailAtMostOneRequestInAThousand() throws Exception {
+        Tally tally = new Tally();
+        store.putBehindRelays();
+
+        store.troubleOneNodeAtATime(tally);
+
+        assertThat(tally.failedPerThousand()).as("%s", tally.notDone()).isLessThanOrEqualTo(1.0);
+        assertThat(tally.late()).isEmpty();
+    }
+
+    @Test
+    @Order(3)
+    void flippedBitsFailNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.flipBits(tally);
+
+        tally.assertAllSucceededInTime();
+    }
+
+    @Test
+    @Order(4)
+    void failedFsyncFailsNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.failAnFsync(faults, tally);
+
+        tally.assertAllSucceededInTime();
+    }
+
+    @Test
+    @Order(5)
+    void returningNodeGetsItsMissedWritesUnderFullLoadAndFailsNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.letANodeMissWrites(tally);
+
+        tally.assertAllSucceededInTime();
+        store.assertNothingIsLost();
+    }
+
+    @Test
+    @Order(6)
+    void wrongWallClocksFailNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.setWrongClocks(faults, tally);
+
+        tally.assertAllSucceededInTime();
+    }
+
+    @Test
+    @Order(7)
+    void threeOfFiveNodesDownFailNoPut() throws Exception {
+        Tally down = new Tally();
+        Tally returning = new Tally();
+
+        store.putWithThreeNodesDown(down, returning);
+
+        down.assertAllSucceededInTime();
+        assertThat(returning.late()).isEmpty();
+    }
+
+    @Test
+    @Order(8)
+    @EnabledOnOs(OS.LINUX)
+    void nodesAtRestCostLittle() {
+        idle.awaitFullReplication();
+
+        Eventually.await("ten seconds at rest").untilAsserted(() -> {
+            IdleCost cost = new IdleCost(idle);
+            Nemesis.pause(10_000);
+            cost.assertIsLow();
+        });
+    }
+}
