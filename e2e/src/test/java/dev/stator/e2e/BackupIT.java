@@ -1,115 +1,123 @@
 package dev.stator.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/OPERATIONS.md that copy a store: to a file, to other quorums, and by its disks. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+/**
+ * Copies one store in all the ways of the manual: to a directory, to an S3 server, to a file, and by its disks. The
+ * nested classes run in order, because the last one adds keys.
+ */
 @Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class BackupIT {
+    /** The number of keys at the start. Four of them are special, and the others begin with "user/". */
+    static final int KEYS = 503;
 
-    /** The figures in the manual are measured with 100,000 keys. */
-    private static final int KEYS = Integer.getInteger("backup.keys", 400);
-
+    /** A store of another shape than the bundled one, with fewer partitions than a backup has ranges. */
     private static final String SMALL = """
             apiVersion: stator.dev/v1alpha1
             kind: KeyValueStore
             metadata: {name: small}
             spec:
               replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
-              partitions: 64
+              partitions: 16
+              limits: {maxSiblings: 10}
               nodePools: [{name: std, replicas: 1}]
             """;
 
-    private Path directory = Path.of("");
     private Shell shell;
+    private SeaweedFs s3;
+    private Cluster cluster;
 
     @BeforeAll
-    void start(@TempDir Path temporary) throws IOException {
-        directory = temporary;
+    void start(@TempDir Path directory) throws IOException {
         shell = Shell.in(directory);
         shell.set("PATH", directory + ":" + System.getenv("PATH"));
         Files.writeString(directory.resolve("small.yaml"), SMALL);
-        shell.stator("up", "--detach").orFail();
-        String value = "x".repeat(1_000);
-        Files.write(
-                directory.resolve("many.tsv"),
-                IntStream.range(0, KEYS)
-                        .mapToObj(i -> "key/" + i + "\t" + value + i)
-                        .toList());
-        time("stator import many.tsv");
-        shell.bash(
-                        "seen=$(stator get two --context); stator put two a --context $seen; stator put two b "
-                                + "--context $seen",
-                        60)
+        cluster = Cluster.in(shell, ".stator/cart").withReservedPorts("cart");
+        s3 = new SeaweedFs(directory.resolve("s3"));
+        s3.useIn(shell);
+        cluster.upAgain().orFail();
+        cluster.inProcess(
+                        "import",
+                        Files.write(directory.resolve("keys.jsonl"), keys()).toString())
                 .orFail();
+        s3.awaitBucket();
+        ClassArchive.useIn(shell, "backup", "--to", "s3://backups/first");
     }
 
     @AfterAll
     void stop() {
-        shell.bash("stator down --data small; stator down --data .stator/cart", 120);
+        cluster.close();
+        s3.close();
     }
 
-    @Test
-    void aStoreMovesToOtherQuorums() throws IOException {
-        for (String command : commands("## Other N, R and W", 0)) {
-            time(command);
+    /** Returns the lines of an import, with siblings, content types, an expiry time and a key that is not text. */
+    private static List<String> keys() {
+        String end = Instant.now().plus(Duration.ofDays(1)).toString();
+        List<String> lines = new ArrayList<>(List.of(
+                "{\"key\":\"two\",\"versions\":[{\"value\":\"YQ==\",\"contentType\":\"text/a\"},{\"value\":\"Yg==\"}]}",
+                "{\"key\":\"session\",\"value\":\"\",\"expires\":\"" + end + "\"}",
+                "{\"keyBase64\":\"/wo=\",\"value\":\"no text\"}"));
+        lines.add(IntStream.range(0, 14)
+                .mapToObj(i -> "{\"value\":\"YQ==\",\"contentType\":\"text/" + i + "\"}")
+                .collect(Collectors.joining(",", "{\"key\":\"merged\",\"versions\":[", "]}")));
+        IntStream.range(0, KEYS - 4).forEach(i -> lines.add("{\"key\":\"user/" + i + "\",\"value\":\"" + i + "\"}"));
+        return lines;
+    }
+
+    /** Returns an empty directory "small", in which the commands of the manual start a store from small.yaml. */
+    static Cluster newSmallStore(Shell shell) {
+        shell.bash("rm -rf small", 60).orFail();
+        return Cluster.in(shell, "small").withReservedPorts("small");
+    }
+
+    @Nested
+    @Order(1)
+    class Directory extends DirectoryBackupCases {
+        Directory() {
+            super(shell, cluster);
         }
-
-        Map<String, String> moved = keysOf("--data small");
-        assertThat(moved).hasSize(KEYS + 1).isEqualTo(keysOf("--data .stator/cart"));
-        assertThat(moved.get("two")).isEqualTo("application/octet-stream YQ==, application/octet-stream Yg==");
-        assertThat(shell.bash("stator ring --data small", 60).orFail().out()).contains("N/R/W 1/1/1");
-        shell.bash("stator down --data small", 60).orFail();
     }
 
-    @Test
-    void copiedDisksHoldTheKeysOfThatMoment() throws IOException {
-        for (String command : commands("## Back up and restore", 0)) {
-            shell.bash(command, 120).orFail();
+    @Nested
+    @Order(2)
+    class Copies extends StoreCopyCases {
+        Copies() {
+            super(shell, cluster);
         }
-        Map<String, String> before = keysOf("--data .stator/cart");
-        shell.bash("stator delete two; stator put key/1 later", 60).orFail();
-
-        shell.bash("stator down && rm -r .stator/cart && mv cart.copy .stator/cart && stator up --detach", 120)
-                .orFail();
-
-        assertThat(keysOf("--data .stator/cart")).isEqualTo(before);
-        assertThat(shell.stator("get", "key/1").out()).startsWith("xxx");
     }
 
-    /** Prints how long a command took, for the manual. */
-    private void time(String command) {
-        long begun = System.nanoTime();
-        Shell.Result result = shell.bash(command, 600).orFail();
-        System.out.printf(
-                "%.1f s: %s: %s%n",
-                (System.nanoTime() - begun) / 1e9, command, result.out().strip());
+    @Nested
+    @Order(3)
+    class S3Settings extends S3SettingCases {
+        S3Settings() {
+            super(BackupIT.this.shell, BackupIT.this.s3);
+        }
     }
 
-    private Map<String, String> keysOf(String store) throws IOException {
-        return Exported.keys(shell, store);
-    }
-
-    /** Returns the commands in a block below a heading of the manual. */
-    private static List<String> commands(String heading, int block) throws IOException {
-        String manual = Files.readString(Path.of("..", "docs", "OPERATIONS.md"));
-        String[] parts = manual.substring(manual.indexOf(heading + "\n")).split("```bash\n|\n```\n", -1);
-        return parts[2 * block + 1]
-                .lines()
-                .map(line -> line.replaceFirst("\\s+#.*", ""))
-                .toList();
+    @Nested
+    @Order(4)
+    class S3Transfers extends S3TransferCases {
+        S3Transfers() {
+            super(BackupIT.this.shell, cluster, BackupIT.this.s3);
+        }
     }
 }

@@ -37,6 +37,17 @@ final class Cluster implements AutoCloseable {
               - {name: std, replicas: 5, capacityWeight: 100, storage: {size: 1Gi}}
             """;
 
+    /** A store of one node. */
+    static final String ONE = """
+            apiVersion: stator.dev/v1alpha1
+            kind: KeyValueStore
+            metadata: {name: cart}
+            spec:
+              replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
+              partitions: 64
+              nodePools: [{name: std, replicas: 1}]
+            """;
+
     /** One node as {@code cluster.json} describes it. */
     record Node(String name, long pid, String url, String admin, String data) {
         boolean isAlive() {

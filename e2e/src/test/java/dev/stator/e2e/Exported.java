@@ -3,7 +3,6 @@ package dev.stator.e2e;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +15,10 @@ final class Exported {
 
     private Exported() {}
 
-    /**
-     * Returns the types and values of each key's versions, and whether they expire.
-     *
-     * @param store the options that name it
-     */
-    static Map<String, String> keys(Shell shell, String store) throws IOException {
-        shell.bash("./stator export " + store + " > all.jsonl", 600).orFail();
+    /** Returns the types and values of each key's versions, and whether they expire. */
+    static Map<String, String> keys(Cluster cluster) throws IOException {
         Map<String, String> keys = new TreeMap<>();
-        for (String line : Files.readAllLines(shell.directory().resolve("all.jsonl"))) {
+        for (String line : cluster.inProcess("export").orFail().out().lines().toList()) {
             JsonNode entry = JSON.readTree(line);
             List<String> versions = new ArrayList<>();
             for (JsonNode version : entry.path("versions")) {

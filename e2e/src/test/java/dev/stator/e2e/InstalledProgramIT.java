@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * runtime that has no tools of a JDK.
  */
 @Tag("ci")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InstalledProgramIT {
     /** Modules that every Java runtime has. The tools of a JDK are in other modules. */
     private static final String RUNTIME_MODULES =
@@ -31,35 +34,42 @@ class InstalledProgramIT {
 
     private static final Pattern TCNATIVE = Pattern.compile("netty-tcnative-.*?-([0-9.]+Final)");
 
-    @TempDir
-    private Path directory;
+    private Path installed;
 
-    private Path installed = Path.of("");
+    @BeforeAll
+    void unpack(@TempDir Path directory) throws IOException {
+        installed = Archive.unpackInto(Files.createDirectory(directory.resolve("a folder")));
+    }
 
     @Test
-    void programRunsWithARuntimeAndWritesNothingIntoItsFolder() throws IOException {
-        Shell shell = Shell.in(Files.createDirectory(directory.resolve("elsewhere")));
+    void tourOfTheReadmeRunsWithARuntimeAndWritesNothingIntoTheInstallation(@TempDir Path directory)
+            throws IOException {
+        Shell shell = new Shell(directory);
         Path runtime = directory.resolve("runtime");
         Path jlink = Path.of(System.getProperty("java.home"), "bin", "jlink");
-        shell.bash("'" + jlink + "' --add-modules " + RUNTIME_MODULES + " --output '" + runtime + "'", 300)
+        shell.bash(
+                        "'" + jlink + "' -J-XX:TieredStopAtLevel=1 --add-modules " + RUNTIME_MODULES
+                                + " --output runtime" + " && runtime/bin/java -Xshare:dump",
+                        300)
                 .orFail();
-        installed = Archive.unpackInto(Files.createDirectory(directory.resolve("a folder")));
         shell.set("JAVA_HOME", runtime.toString());
-        shell.set("STATOR", installed.resolve("stator").toString());
+        shell.set("INSTALLED", installed.toString());
         assertThat(runtime.resolve("bin/javac")).doesNotExist();
-        shell.bash("chmod -R a-w \"$(dirname \"$STATOR\")\"", 30).orFail();
+        shell.bash("chmod -R a-w \"$INSTALLED\" && ln -s \"$INSTALLED\"/* .", 60)
+                .orFail();
         Map<String, String> before = files();
 
-        Shell.Result up = shell.bash("\"$STATOR\" up --detach", 200);
-        try {
-            assertThat(up.orFail().out()).contains("The store 'cart' serves:");
-            shell.bash("\"$STATOR\" put cart milk && \"$STATOR\" put cart tea --timeout 5s", 60)
-                    .orFail();
-            assertThat(shell.bash("\"$STATOR\" get cart", 60).orFail().out()).isEqualTo("tea");
-        } finally {
-            shell.bash("\"$STATOR\" down", 60).orFail();
+        Cluster cluster = Cluster.in(shell, ".stator/cart").withReservedPorts("cart");
+        try (cluster) {
+            assertThat(Tour.assertWorksIn(shell)).contains("The store 'cart' serves:");
+            assertThat(shell.bash("cd \"$INSTALLED\" && ./stator --version", 60)
+                            .orFail()
+                            .out())
+                    .startsWith("stator ");
             assertThat(files()).isEqualTo(before);
-            shell.bash("chmod -R u+w \"$(dirname \"$STATOR\")\"", 30).orFail(); // so that the folder can be deleted
+        } finally {
+            shell.bash("chmod -R u+w \"$INSTALLED\"", 60).orFail(); // so that the folder can be deleted
+            Page.removeLinksIn(directory);
         }
     }
 
@@ -68,7 +78,7 @@ class InstalledProgramIT {
         List<String> libraries = new ArrayList<>();
         Set<String> tcnative = new TreeSet<>();
 
-        try (Stream<Path> jars = Files.list(Archive.unpackInto(directory).resolve("program/lib"))) {
+        try (Stream<Path> jars = Files.list(installed.resolve("program/lib"))) {
             for (Path jar : jars.toList()) {
                 try (ZipFile zip = new ZipFile(jar.toFile())) {
                     zip.stream()
@@ -101,12 +111,13 @@ class InstalledProgramIT {
     }
 
     @Test
-    void platformWithoutALibraryIsNamed() throws IOException {
-        Shell shell = Shell.in(Files.createDirectory(directory.resolve("elsewhere")), Archive.unpackInto(directory));
+    void platformWithoutALibraryIsNamed(@TempDir Path directory) throws IOException {
+        Shell shell = Shell.in(directory, installed);
+        Files.writeString(directory.resolve("store.yaml"), Cluster.ONE);
         shell.set("ROCKSDB_MUSL_LIBC", "true"); // RocksDB then acts as on Alpine
 
-        try (Cluster cluster = Cluster.in(shell, "data")) {
-            Shell.Result up = cluster.upAgain();
+        try (Cluster cluster = Cluster.in(shell, "data").withReservedPorts("cart")) {
+            Shell.Result up = cluster.stator("up", "--detach", "-f", "store.yaml");
 
             assertThat(up.exit()).isEqualTo(1);
             assertThat(up.err()).contains("-musl.so", "On other platforms, run Stator from a checkout");

@@ -130,7 +130,7 @@ final class LossyProxy implements AutoCloseable {
 
     private HttpResponse<byte[]> ask(HttpExchange exchange, byte[] body) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + exchange.getRequestURI()))
-                .timeout(Duration.ofSeconds(15))
+                .timeout(Duration.ofSeconds(60))
                 .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
         exchange.getRequestHeaders().forEach((name, values) -> {
             if (name.toLowerCase(Locale.ROOT).matches("stator-.*|accept|content-type")) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes of the last release and of this checkout work together under load, in one store and across a link. */
+/**
+ * Nodes of the last release and of this checkout work together under load, in one store and across a link. The clients
+ * retry for minutes, so a request fails only if the store cannot serve it, and not because the machine is busy.
+ */
 @Tag("ci")
 class MixedReleasesIT {
     private static final int OPERATIONS_PER_STEP = 400;
@@ -48,19 +51,19 @@ class MixedReleasesIT {
         Path javaOptions = Files.createFile(directory.resolve("java-options"));
         released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
         try (Cluster cluster = Cluster.up(released, directory, FOUR);
-                StatorClient client = cluster.client();
+                StatorClient client = cluster.patientClient();
                 Crowd crowd = new Crowd(client, random)) {
             for (Cluster.Node node : cluster.nodes()) {
                 crowd.start(tally);
                 awaitOperations();
-                cluster.stator("stop", node.name()).orFail();
+                cluster.inProcess("stop", node.name()).orFail();
                 awaitOperations();
                 crowd.stop();
                 startUpgraded(cluster, node, javaOptions);
-                cluster.awaitFullReplication(180);
+                cluster.awaitFullReplication();
 
-                try (StatorClient upgraded = cluster.clientOf(cluster.node(0));
-                        StatorClient last = cluster.clientOf(cluster.node(3))) {
+                try (StatorClient upgraded = cluster.patientClientOf(cluster.node(0));
+                        StatorClient last = cluster.patientClientOf(cluster.node(3))) {
                     assertForwardsWrites(upgraded, last);
                     assertForwardsWrites(last, upgraded);
                     assertBatches(client, last);
@@ -71,9 +74,7 @@ class MixedReleasesIT {
             }
 
             assertThat(crowd.violations()).isEmpty();
-            assertThat(tally.failedPerThousand())
-                    .as("failures: " + tally.notDone())
-                    .isLessThanOrEqualTo(1.0);
+            assertThat(tally.notDone()).isEmpty();
         }
     }
 
@@ -139,17 +140,17 @@ class MixedReleasesIT {
             putAndRead(old, written);
             Cluster running = old;
             for (Cluster next : List.of(upgraded, upgraded, old, upgraded)) { // a start moves the log to blob files
-                running.stator("down").orFail();
+                running.inProcess("down").orFail();
                 next.upAgain().orFail();
                 running = next;
                 putAndRead(next, written);
             }
 
             assertThat(Path.of(upgraded.node(0).data(), "db")).isDirectoryContaining("glob:**.blob");
-            Eventually.within(60, "complete indexes")
+            Eventually.await("complete indexes")
                     .until(() -> upgraded.metric(0, "stator_index_built_ratio") == 1
                             && upgraded.metric(1, "stator_index_built_ratio") == 1);
-            assertThat(upgraded.stator("keys", "--prefix", "large/")
+            assertThat(upgraded.inProcess("keys", "--prefix", "large/")
                             .orFail()
                             .out()
                             .lines())
@@ -159,7 +160,7 @@ class MixedReleasesIT {
 
     /** Adds ten values that are large enough for blob files, and reads all. */
     private void putAndRead(Cluster cluster, Map<String, byte[]> written) throws InterruptedException {
-        try (StatorClient client = cluster.client()) {
+        try (StatorClient client = cluster.patientClient()) {
             for (int i = 0; i < 10; i++) {
                 String key = "large/" + written.size();
                 byte[] value = new byte[40_000];
@@ -179,18 +180,18 @@ class MixedReleasesIT {
         Shell released = Shell.in(directory, release().built());
         Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
         Files.writeString(directory.resolve("store.yaml"), TWO);
-        try (Cluster eu = Cluster.in(today, directory + "/.stator/cart-eu");
-                Cluster us = Cluster.in(released, ".stator/cart-us");
+        try (Cluster eu = Cluster.in(today, directory + "/.stator/cart-eu").withReservedPorts("cart");
+                Cluster us = Cluster.in(released, ".stator/cart-us").withReservedPorts("cart");
                 Cluster upgradedUs = Cluster.in(today, directory + "/.stator/cart-us")) {
             released.stator("up", "--links", "eu,us", "-f", "store.yaml", "--detach")
                     .orFail();
-            try (StatorClient inEu = eu.client();
-                    StatorClient inUs = us.client();
+            try (StatorClient inEu = eu.patientClient();
+                    StatorClient inUs = us.patientClient();
                     Crowd europeans = new Crowd(inEu, "eu/", random);
                     Crowd americans = new Crowd(inUs, "us/", random)) {
                 // Each store in turn misses writes: eu returns upgraded, us first as it was and then upgraded.
                 for (Cluster away : List.of(eu, us, upgradedUs)) {
-                    away.stator("down").orFail();
+                    away.inProcess("down").orFail();
                     work(List.of(away == eu ? americans : europeans));
                     away.upAgain().orFail();
                     awaitEqual(away == eu ? americans : europeans, inEu, inUs);
@@ -204,9 +205,7 @@ class MixedReleasesIT {
 
                 assertThat(europeans.violations()).isEmpty();
                 assertThat(americans.violations()).isEmpty();
-                assertThat(tally.failedPerThousand())
-                        .as("failures: " + tally.notDone())
-                        .isLessThanOrEqualTo(1.0);
+                assertThat(tally.notDone()).isEmpty();
             }
         }
     }
@@ -217,7 +216,7 @@ class MixedReleasesIT {
             Path jar = jars.iterator().next().toRealPath();
             Path loaded = directory.resolve(node.name() + ".classes");
             Files.writeString(javaOptions, "-cp '" + jar + "' '-Xlog:class+load:file=" + loaded + "'");
-            cluster.stator("start", node.name()).orFail();
+            cluster.inProcess("start", node.name()).orFail();
             assertThat(loaded)
                     .content()
                     .contains("NodeMain source: " + jar.toFile().toURI());
@@ -229,11 +228,9 @@ class MixedReleasesIT {
         for (int i = 0; i < 20; i++) {
             Key key = Key.of("forwarded/" + random.nextLong());
             assertThat(writer.blocking().put(key, key.bytes())).isInstanceOf(WriteResult.Written.class);
-            Eventually.within(60, "the value of " + key)
-                    .pollDelay(Duration.ZERO)
-                    .untilAsserted(
-                            () -> assertThat(ChaosUser.bytesIn(reader.blocking().get(key)))
-                                    .containsExactly(key.bytes()));
+            Eventually.await("the value of " + key).untilAsserted(() -> assertThat(
+                            ChaosUser.bytesIn(reader.blocking().get(key)))
+                    .containsExactly(key.bytes()));
         }
     }
 
@@ -243,7 +240,7 @@ class MixedReleasesIT {
         random.longs(300).mapToObj(number -> Key.of("batched/" + number)).forEach(key -> values.put(key, key.bytes()));
 
         assertThat(writer.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
-        Eventually.within(60, "the values of a batch").pollDelay(Duration.ZERO).untilAsserted(() -> reader.blocking()
+        Eventually.await("the values of a batch").untilAsserted(() -> reader.blocking()
                 .getAll(values.keySet())
                 .forEach((key, read) -> assertThat(ChaosUser.bytesIn(read)).containsExactly(key.bytes())));
     }
@@ -258,13 +255,12 @@ class MixedReleasesIT {
 
     private void awaitOperations() {
         long enough = tally.operations() + OPERATIONS_PER_STEP;
-        Eventually.within(120, "operations of the users").until(() -> tally.operations() >= enough);
+        Eventually.await("operations of the users").until(() -> tally.operations() >= enough);
     }
 
     private static void awaitEqual(Crowd crowd, StatorClient inEu, StatorClient inUs) {
-        Eventually.within(180, "the right values in both stores")
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(2))
+        Eventually.await("the right values in both stores")
+                .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() ->
                         assertThat(crowd.atLast(Map.of("eu", inEu, "us", inUs))).isEmpty());
     }

@@ -7,32 +7,39 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The gateway of docs/GATEWAY.md: the files that its commands make, and nginx on a free port. */
-final class Nginx implements AutoCloseable {
+final class Nginx {
     static final Path PROGRAM = Path.of("/usr/sbin/nginx");
     private static final String PORT_OF_THE_PAGE = "9443";
 
     private final Shell shell;
     private final Path directory;
     private final int port = TestPorts.free();
-    private final Process process;
+    private @Nullable Process process;
 
     /** @param shell has the documentation and a running cluster in its directory */
     Nginx(Shell shell) throws IOException {
         this.shell = shell;
         directory = shell.directory().resolve("gateway");
-        shell.bash("set -e\n" + withPort(Page.of("GATEWAY.md").block("bash")), 60)
+        shell.bash("set -e\n" + withPort(Page.of("GATEWAY.md").block("bash")) + "mv gateway gateway.new", 60)
                 .orFail();
+    }
+
+    /** Starts nginx with the files as the page has made them, and without earlier logs. */
+    void start() throws IOException {
+        shell.bash("rm -rf gateway && cp -a gateway.new gateway", 60).orFail();
         process = new ProcessBuilder(
                         PROGRAM.toString(), "-p", directory.toString(), "-c", "nginx.conf", "-g", "daemon off;")
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output.log").toFile())
                 .start();
-        Eventually.within(30, "the start of nginx")
-                .until(() -> !process.isAlive() || !workers().isEmpty());
-        assertThat(process.isAlive()).as(read("output.log")).isTrue();
+        Eventually.await("the start of nginx")
+                .until(() -> !process().isAlive() || !workers().isEmpty());
+        assertThat(process().isAlive()).as(read("output.log")).isTrue();
     }
 
     /** Puts the port of this gateway into a text of the page. */
@@ -60,18 +67,25 @@ final class Nginx implements AutoCloseable {
         Files.writeString(directory.resolve(file), after + "\n");
         List<ProcessHandle> old = workers();
         shell.bash(PROGRAM + " -p \"$PWD/gateway\" -c nginx.conf -s reload", 30).orFail();
-        Eventually.within(30, "the reload of nginx").until(() -> old.stream().noneMatch(ProcessHandle::isAlive));
+        Eventually.await("the reload of nginx").until(() -> old.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     private List<ProcessHandle> workers() {
-        return process.children().toList();
+        return process().children().toList();
     }
 
-    @Override
-    public void close() {
+    private Process process() {
+        return Objects.requireNonNull(process, "nginx has not been started");
+    }
+
+    void stop() {
         List<ProcessHandle> workers = workers();
-        process.destroy();
-        process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join().destroyForcibly();
+        process().destroy();
+        process()
+                .onExit()
+                .completeOnTimeout(process(), 60, TimeUnit.SECONDS)
+                .join()
+                .destroyForcibly();
         workers.forEach(ProcessHandle::destroyForcibly);
     }
 }

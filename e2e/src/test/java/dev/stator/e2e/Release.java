@@ -16,10 +16,12 @@ public record Release(String commit) {
 
     /** Builds the program alone: no tests, checks, images, documentation, or archives for a quicker start. */
     private static final String BUILD = """
-            : > cli/src/main/archive/archive.sh
+            set -e
             unset STATOR_IMAGE_BASE
-            ./mvnw -q -B -ntp -T1 package -pl cli -am -Dmaven.test.skip -Dcompiler.checks=-Xdiags:compact \
-                -Denforcer.skip -Dmaven.javadoc.skip -Dmaven.source.skip -Dstator.archive.skip
+            ./mvnw -q -B -ntp -T1 package -pl cli -am -Dmaven.test.skip -Dcompiler.checks=-proc:none \
+                -Denforcer.skip -Dmaven.antrun.skip -Dstator.archive.skip
+            cp -r cli/src/main/launcher cli/target
+            touch cli/target/stator.built
             """;
 
     /** Writes the sources into a directory. Without the commit in git, the test is skipped. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.InProcessCommand;
 import dev.stator.client.ReadResult;
 import dev.stator.client.Sibling;
 import dev.stator.client.StatorClient;
@@ -70,8 +71,8 @@ class ReleasedFormatsIT {
     void exportOfAReleasedVersionRestoresEveryKey() throws Exception {
         unpack("139007c");
 
-        try (Cluster cluster = Cluster.up(directory, "")) {
-            cluster.stator("import", "sib/export.jsonl.zst").orFail();
+        try (Cluster cluster = Cluster.up(directory, Cluster.ONE)) {
+            cluster.inProcess("import", directory + "/sib/export.jsonl.zst").orFail();
 
             assertThat(differences(cluster, expectedIn(directory.resolve("sib")), PUT_DRIFT))
                     .isEmpty();
@@ -81,18 +82,18 @@ class ReleasedFormatsIT {
     @Test
     void backupOfAReleasedVersionIsListedVerifiedAndRestored() throws Exception {
         unpack("1600f8c");
-        Shell shell = Shell.in(directory);
+        String backups = directory + "/sib/backups";
 
-        assertThat(shell.stator("backup", "--to", "sib/backups", "--list")
+        assertThat(InProcessCommand.run("backup", "--to", backups, "--list")
                         .orFail()
                         .out())
                 .containsPattern("sib-20261226T205414Z .*\\bcomplete\\b");
-        assertThat(shell.stator("restore", "--from", "sib/backups", "--verify")
+        assertThat(InProcessCommand.run("restore", "--from", backups, "--verify")
                         .orFail()
                         .out())
                 .contains("272 keys");
-        try (Cluster cluster = Cluster.up(shell, directory, "")) {
-            cluster.stator("restore", "--from", "sib/backups").orFail();
+        try (Cluster cluster = Cluster.up(directory, Cluster.ONE)) {
+            cluster.inProcess("restore", "--from", backups).orFail();
 
             assertThat(differences(cluster, expectedIn(directory.resolve("sib")), PUT_DRIFT))
                     .isEmpty();
@@ -118,7 +119,7 @@ class ReleasedFormatsIT {
         List<Cluster.Node> nodes = cluster.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             int share = i;
-            try (StatorClient client = cluster.clientOf(nodes.get(i))) {
+            try (StatorClient client = cluster.patientClientOf(nodes.get(i))) {
                 for (String key : keys(expected)) {
                     if (Math.floorMod(key.hashCode(), nodes.size()) == share) {
                         ReadResult read = client.blocking().get(Key.of(key));

@@ -80,7 +80,7 @@ final class SeaweedFs implements AutoCloseable {
     }
 
     void awaitBucket() {
-        Eventually.within(120, "the start of SeaweedFS, which logs to " + directory)
+        Eventually.await("the start of SeaweedFS, which logs to " + directory)
                 .ignoreExceptions()
                 .until(() -> client.createBucket(bucket -> bucket.bucket(BUCKET)) != null);
     }

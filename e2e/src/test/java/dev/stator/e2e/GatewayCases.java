@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.stator.cli.InProcessCommand;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
+import dev.stator.client.Patience;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
@@ -25,77 +27,63 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs docs/examples/nginx.conf in front of one cluster, with the Java client and the command. Each test has a gateway
- * and tokens of its own, and ends with a search for these tokens in all logs and all output.
+ * Runs docs/examples/nginx.conf in front of a cluster, with the Java client and the command. Each test has an nginx of
+ * its own, and ends with a search for the tokens in all logs and all output.
  */
-@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class GatewayIT {
-    private static final String MANIFEST = """
-            apiVersion: stator.dev/v1alpha1
-            kind: KeyValueStore
-            metadata: {name: cart}
-            spec:
-              partitions: 64
-              limits: {maxValueBytes: 16777216}
-              nodePools:
-              - {name: std, replicas: 3}
-            """;
+abstract class GatewayCases {
     private static final String NEW_TOKEN = "5eb1c0de".repeat(8);
     private static final String TRUST = " --ca gateway/gateway.crt ";
     private static final String AS_WRITER = TRUST + "--token-file gateway/write.token ";
     private static final String AS_READER = TRUST + "--token-file gateway/read.token ";
     private static final String NODES = "(server 127\\S+; )+";
+    private static final Pattern WORD = Pattern.compile("'.*?'|\\S+");
     private static final byte[] MILK = "milk".getBytes(UTF_8);
     private static final int KEYS_OF_A_PART = 3_000;
 
     private final StringBuilder output = new StringBuilder();
-    private Path clusters = Path.of("");
-    private Cluster cluster;
-    private StatorClient direct;
-    private Shell shell;
+    private final Shell shell;
+    private final Cluster cluster;
+    private final StatorClient direct;
     private Nginx nginx;
     private String writeToken = "";
     private String readToken = "";
 
+    GatewayCases(Shell shell, Cluster cluster) {
+        this.shell = shell;
+        this.cluster = cluster;
+        direct = cluster.patientClient();
+    }
+
     @BeforeAll
-    void startTheCluster(@TempDir Path directory) throws IOException {
+    void makeTheFilesOfTheGateway() throws IOException {
         assumeThat(Nginx.PROGRAM).as("nginx is installed").isExecutable();
-        Shell operator = Shell.in(directory);
-        assumeThat(operator.bash("type openssl curl", 30).exit())
+        assumeThat(shell.bash("type openssl curl", 60).exit())
                 .as("OpenSSL and curl are installed")
                 .isZero();
-        Files.writeString(directory.resolve("store.yaml"), MANIFEST);
-        clusters = directory.resolve(".stator");
-        cluster = Cluster.in(operator, ".stator/cart");
-        operator.stator("up", "--detach", "-f", "store.yaml").orFail();
-        direct = cluster.client();
+        nginx = new Nginx(shell);
     }
 
     @BeforeEach
-    void startTheGateway(@TempDir Path directory) throws IOException {
-        shell = Page.shellIn(directory);
-        Files.createSymbolicLink(directory.resolve(".stator"), clusters);
-        nginx = new Nginx(shell);
+    void startTheGateway() throws IOException {
+        nginx.start();
         writeToken = nginx.read("write.token");
         readToken = nginx.read("read.token");
     }
 
     @AfterEach
     void stopTheGatewayAndSearchForTokens() throws IOException {
-        nginx.close();
-        Page.removeLinksIn(shell.directory());
+        nginx.stop();
         for (Cluster.Node node : cluster.nodes()) {
             output.append(cluster.logOf(node));
         }
@@ -105,13 +93,8 @@ class GatewayIT {
     }
 
     @AfterAll
-    void stopTheCluster() {
-        if (direct != null) {
-            direct.close();
-        }
-        if (cluster != null) {
-            cluster.close();
-        }
+    void closeTheClient() {
+        direct.close();
     }
 
     @Test
@@ -133,7 +116,7 @@ class GatewayIT {
                 """.formatted(nginx.withPort(page.block("java"))));
 
         Shell.Result commands = bash(nginx.withPort(page.commands()));
-        Shell.Result program = bash("java -cp 'cli/target/lib/*' Lunch.java");
+        Shell.Result program = bash("java -XX:TieredStopAtLevel=1 -cp 'cli/target/lib/*' Lunch.java");
 
         assertThat(commands.orFail().out()).isEqualToIgnoringNewLines(page.output());
         assertThat(program.orFail().out()).startsWith("Written");
@@ -179,14 +162,15 @@ class GatewayIT {
 
     @Test
     void commandTakesItsTokenFromAVariableOrAHeaderFileButNotFromItsCommandLine() throws IOException {
-        Files.writeString(shell.directory().resolve("headers"), "Authorization: Bearer " + readToken + "\n");
+        Files.writeString(shell.directory().resolve("gateway/headers"), "Authorization: Bearer " + readToken + "\n");
 
-        assertFails(stator("put", TRUST + "variable tea"), "401 Unauthorized");
-        assertFails(stator("get", TRUST + "variable"), "401 Unauthorized");
+        assertFails(bash(command("put", TRUST + "variable tea")), "401 Unauthorized");
+        assertFails(bash(command("get", TRUST + "variable")), "401 Unauthorized");
         bash("STATOR_TOKEN=$(cat gateway/write.token) " + command("put", TRUST + "variable milk"))
                 .orFail();
-        Shell.Result byFile = stator("get", TRUST + "--header-file headers --header 'X-Team: shop' variable");
-        Shell.Result byOption = stator("get", TRUST + "--header 'Authorization: Bearer " + NEW_TOKEN + "' variable");
+        Shell.Result byFile = stator("get", TRUST + "--header-file gateway/headers --header 'X-Team: shop' variable");
+        Shell.Result byOption =
+                bash(command("get", TRUST + "--header 'Authorization: Bearer " + NEW_TOKEN + "' variable"));
 
         assertThat(byFile.orFail().out()).isEqualTo("milk");
         assertThat(byOption.exit()).isNotZero();
@@ -202,9 +186,11 @@ class GatewayIT {
             assertThat(shop.put(key, MILK).join()).isInstanceOf(WriteResult.Written.class);
             assertUnauthorized(nobody.get(key).join());
         }
-        bash("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop -keyout other.key -out other.crt")
+        bash("cd gateway && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=shop -keyout other.key -out other.crt")
                 .orFail();
-        assertFails(stator("get", TRUST + "--cert other.crt --key other.key certificate"), "401 Unauthorized");
+        assertFails(
+                stator("get", TRUST + "--cert gateway/other.crt --key gateway/other.key certificate"),
+                "401 Unauthorized");
     }
 
     @Test
@@ -302,7 +288,8 @@ class GatewayIT {
                 nginx.change("tokens.conf", ".*" + writeToken + ".*", "");
                 importPart(input, "third");
             }
-            assertThat(command.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(command.waitFor(Eventually.GUARD_SECONDS, TimeUnit.SECONDS))
+                    .isTrue();
         } finally {
             command.descendants().forEach(ProcessHandle::destroyForcibly);
             command.destroyForcibly();
@@ -362,7 +349,8 @@ class GatewayIT {
     private ClientConfig anonymous() throws IOException {
         return ClientConfig.ofGateway(Address.parse(nginx.url()))
                 .withCa(nginx.read("gateway.crt"))
-                .withTimeout(Duration.ofSeconds(10));
+                .withTimeout(ClientConfig.TIMEOUT_MAX)
+                .withPatience(new Patience(Duration.ofSeconds(Eventually.GUARD_SECONDS), System.out::println));
     }
 
     private ClientConfig config(String token) throws IOException {
@@ -381,8 +369,15 @@ class GatewayIT {
         return "./stator " + verb + " --endpoint " + nginx.url() + arguments;
     }
 
+    /** Runs the command in this JVM. Single quotes enclose an argument with blanks. */
     private Shell.Result stator(String verb, String arguments) {
-        return bash(command(verb, arguments));
+        Shell.Result result =
+                InProcessCommand.run(WORD.matcher(verb + " --timeout 10s --endpoint " + nginx.url() + arguments)
+                        .results()
+                        .map(word -> word.group().replace("'", "").replace("gateway/", shell.directory() + "/gateway/"))
+                        .toArray(String[]::new));
+        output.append(result);
+        return result;
     }
 
     /** Returns the body of the answer to a writer, and its status. */
@@ -406,7 +401,7 @@ class GatewayIT {
             input.write("{\"key\":\"" + name + "-" + i + "\",\"value\":\"milk\"}\n");
         }
         input.flush();
-        Eventually.within(60, "the import of the part " + name)
+        Eventually.await("the import of the part " + name)
                 .until(() -> direct.get(Key.of(name + "-0")).join() instanceof ReadResult.Found);
     }
 

@@ -3,39 +3,19 @@ package dev.stator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.stator.client.ClientConfig;
-import dev.stator.client.StatorClient;
-import dev.stator.client.WriteResult;
-import dev.stator.ring.Key;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.core.sync.RequestBody;
 
-/** Backs a real store up to a real S3 server, and restores it, while nodes, commands and connections fail. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
-class S3BackupIT {
-    private static final int KEYS = 2_000;
-    private static final int VALUE_BYTES = 8_000;
-
+/** Backs a small store up to a real S3 server with right and wrong settings. */
+abstract class S3SettingCases extends S3Commands {
     private static final String WEB_IDENTITY = """
             <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
             <AccessKeyId>%s</AccessKeyId><SecretAccessKey>%s</SecretAccessKey><SessionToken></SessionToken>
@@ -43,112 +23,8 @@ class S3BackupIT {
             </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
             """.formatted(SeaweedFs.KEY_ID, SeaweedFs.SECRET);
 
-    private Shell shell;
-    private SeaweedFs s3;
-    private Cluster cluster;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        shell = Shell.in(directory);
-        s3 = new SeaweedFs(directory.resolve("s3"));
-        s3.useIn(shell);
-        Files.writeString(directory.resolve("small.yaml"), DirectoryBackupIT.SMALL);
-
-        cluster = Cluster.in(shell, ".stator/cart");
-        shell.stator("up", "--detach").orFail();
-        Random random = new Random(1);
-        Map<Key, byte[]> values = new HashMap<>();
-        for (int i = 0; i < KEYS; i++) {
-            byte[] value = new byte[VALUE_BYTES];
-            random.nextBytes(value);
-            values.put(Key.of("key/" + i), value);
-        }
-        s3.awaitBucket();
-        try (StatorClient client = cluster.clientWithTimeout(ClientConfig.TIMEOUT_MAX)) {
-            assertThat(client.blocking().putAll(values).values())
-                    .filteredOn(result -> !(result instanceof WriteResult.Written))
-                    .isEmpty();
-        }
-    }
-
-    @AfterAll
-    void stop() {
-        s3.close();
-        cluster.close();
-    }
-
-    @Test
-    void backupUnderWritesSurvivesItsOwnDeathAndThatOfANode() throws Exception {
-        Map<String, String> before = Exported.keys(shell, "");
-        AtomicBoolean isWriting = new AtomicBoolean(true);
-        try (StatorClient client = cluster.client()) {
-            CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> {
-                for (int i = 0; isWriting.get(); i++) {
-                    var unused = client.put(Key.of("meanwhile/" + i % 100), new byte[10])
-                            .join();
-                }
-            });
-            try {
-                killNodeAndThenBackup();
-                assertThat(stator("backup --to s3://backups/drill --list")
-                                .orFail()
-                                .out())
-                        .contains("incomplete");
-                assertThat(stator("backup --to s3://backups/drill").orFail().out())
-                        .contains("continuing", "an earlier run has copied", "is complete");
-            } finally {
-                isWriting.set(false);
-                writes.join();
-                cluster.stator("start", cluster.node(1).name()).orFail();
-            }
-        }
-
-        try (Cluster small = Cluster.in(shell, "small")) {
-            small.stator("up", "--detach", "-f", "small.yaml").orFail();
-            small.stator("restore", "--from", "s3://backups/drill").orFail();
-
-            assertThat(before).hasSizeGreaterThanOrEqualTo(KEYS);
-            assertThat(Exported.keys(shell, "--data small").entrySet().containsAll(before.entrySet()))
-                    .as("all keys from before the backup are restored")
-                    .isTrue();
-        }
-    }
-
-    /** The backup copies a quarter of the keys, and a second one after a node has died. */
-    private void killNodeAndThenBackup() throws IOException {
-        try (BreakingRelay relay = new BreakingRelay(s3.port(), 0)) {
-            relay.allow(KEYS * VALUE_BYTES / 4);
-            run("AWS_ENDPOINT_URL=" + relay.url(), "backup --to s3://backups/drill > drill.log 2>&1 & echo $! > pid")
-                    .orFail();
-            try {
-                Eventually.within(90, "the first quarter").until(relay::isHolding);
-                cluster.stator("stop", cluster.node(1).name(), "--kill").orFail();
-                relay.allow(KEYS * VALUE_BYTES / 4);
-                Eventually.within(90, "the second quarter").until(relay::isHolding);
-            } finally {
-                shell.bash("kill -KILL $(cat pid)", 10);
-            }
-        }
-    }
-
-    @Test
-    void brokenTransfersAreRepeatedAndAPartThatIsCutShortIsNamed() throws IOException {
-        try (BreakingRelay up = new BreakingRelay(s3.port(), 4);
-                BreakingRelay down = new BreakingRelay(s3.port(), 4)) {
-            run("AWS_ENDPOINT_URL=" + up.url(), "backup --to s3://backups/broken")
-                    .orFail();
-            run("AWS_ENDPOINT_URL=" + down.url(), "restore --verify --from s3://backups/broken")
-                    .orFail();
-
-            assertThat(List.of(up.breaksLeft(), down.breaksLeft())).containsOnly(0);
-        }
-        String part = s3.objects("broken/").stream()
-                .filter(key -> key.endsWith(".zst"))
-                .findFirst()
-                .orElseThrow();
-        put(part, "short");
-
-        assertFails(stator("restore --from s3://backups/broken"), part.replaceAll(".*/", "") + " is truncated");
+    S3SettingCases(Shell shell, SeaweedFs s3) {
+        super(shell, s3);
     }
 
     @Test
@@ -254,26 +130,5 @@ class S3BackupIT {
                         .headObject(head -> head.bucket(SeaweedFs.BUCKET).key(key))
                         .serverSideEncryptionAsString())
                 .containsOnly("AES256");
-    }
-
-    private void put(String key, String text) {
-        s3.client().putObject(object -> object.bucket(SeaweedFs.BUCKET).key(key), RequestBody.fromString(text));
-    }
-
-    private Shell.Result stator(String words) {
-        return run("", words);
-    }
-
-    private Shell.Result run(String variables, String words) {
-        return shell.bash(variables + " ./stator " + words, 180);
-    }
-
-    private static void assertFails(Shell.Result result, String... causes) {
-        assertThat(result.err().lines())
-                .singleElement()
-                .asString()
-                .startsWith("stator: ")
-                .contains(causes);
-        assertThat(result.exit()).isEqualTo(1);
     }
 }

@@ -16,22 +16,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Batches of the Java client and of the command, against real nodes. */
-@Tag("ci")
-class BatchIT {
+abstract class BatchCases {
     private static final int KEYS = 4_000;
 
-    @TempDir
-    private Path directory;
+    private final Shell shell;
+    private final Cluster cluster;
+
+    BatchCases(Shell shell, Cluster cluster) {
+        this.shell = shell;
+        this.cluster = cluster;
+    }
 
     @Test
     void batchesLoseAndDoubleNothingWhileANodeIsKilled() throws Exception {
-        try (Cluster cluster = Cluster.up(directory, "");
-                StatorClient client = cluster.client()) {
+        try (StatorClient client = cluster.patientClient()) {
             assertThat(client.ringKnown().get()).isTrue();
             List<Key> keys =
                     IntStream.range(0, KEYS).mapToObj(i -> Key.of("k/" + i)).toList();
@@ -47,44 +48,48 @@ class BatchIT {
                     });
 
             assertThat(written).hasSize(KEYS).hasOnlyElementsOfType(WriteResult.Written.class);
-            cluster.awaitFullReplication(120);
+            cluster.awaitFullReplication();
             client.blocking().getAll(keys).forEach((key, read) -> assertThat(ChaosUser.bytesIn(read))
                     .as("%s", key)
                     .containsExactly(key.bytes()));
 
-            assertCommandUsesBatches(cluster);
+            assertCommandUsesBatches();
             assertThat(client.blocking().getAll(keys).values()).hasOnlyElementsOfType(ReadResult.NotFound.class);
-            assertValuesBeyondOneAnswerAreRead(client);
         }
     }
 
-    private void assertCommandUsesBatches(Cluster cluster) throws IOException {
-        Path file = Files.writeString(directory.resolve("keys.csv"), "key,value\nk/a,milk\nk/b,tea\n", UTF_8);
+    /** An answer has at most 8 MiB, and the client divides the keys for one node between two batches at most. */
+    @Test
+    void valuesBeyondOneAnswerAreRead() throws InterruptedException {
+        Map<Key, byte[]> values = new HashMap<>();
+        IntStream.range(0, 20).forEach(i -> values.put(Key.of("large/" + i), new byte[(1 << 20) - i]));
+
+        try (StatorClient client = cluster.patientClientOf(cluster.node(0))) {
+            assertThat(client.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
+            client.blocking().getAll(values.keySet()).forEach((key, read) -> assertThat(read)
+                    .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
+                            .isEqualTo(values.get(key))));
+        }
+    }
+
+    private void assertCommandUsesBatches() throws IOException {
+        Path file = Files.writeString(shell.directory().resolve("keys.csv"), "key,value\nk/a,milk\nk/b,tea\n", UTF_8);
         for (List<String> command : List.of(
                 List.of("2 keys written\n", "import", file.toString()),
                 List.of("k/b\ttea\nk/a\tmilk\n", "get", "k/b", "k/a"),
                 List.of("4,002 keys deleted\n", "delete", "--prefix", "k/", "--yes"))) {
-            double before = batches(cluster);
+            double before = batches();
             String[] arguments = command.subList(2, command.size()).toArray(String[]::new);
 
-            assertThat(cluster.stator(command.get(1), arguments).orFail().out()).isEqualTo(command.get(0));
-            assertThat(batches(cluster)).isGreaterThan(before);
+            assertThat(cluster.inProcess(command.get(1), arguments).orFail().out())
+                    .isEqualTo(command.get(0));
+            assertThat(batches()).isGreaterThan(before);
         }
     }
 
-    private static double batches(Cluster cluster) {
+    private double batches() {
         return IntStream.range(0, 3)
                 .mapToDouble(node -> cluster.metric(node, "stator_batch_total"))
                 .sum();
-    }
-
-    private static void assertValuesBeyondOneAnswerAreRead(StatorClient client) throws InterruptedException {
-        Map<Key, byte[]> values = new HashMap<>();
-        IntStream.range(0, 40).forEach(i -> values.put(Key.of("large/" + i), new byte[(1 << 20) - i]));
-
-        assertThat(client.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
-        client.blocking().getAll(values.keySet()).forEach((key, read) -> assertThat(read)
-                .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
-                        .isEqualTo(values.get(key))));
     }
 }

@@ -7,7 +7,6 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,34 +15,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Lists the keys of real processes while users write other keys, and while a node is down. */
-@Tag("ci")
-class KeyListIT {
-    private static final String STORE = """
-            apiVersion: stator.dev/v1alpha1
-            kind: KeyValueStore
-            metadata: {name: cart}
-            spec:
-              partitions: 64
-              nodePools:
-              - {name: std, replicas: 3, capacityWeight: 100, storage: {size: 1Gi}}
-            """;
-
-    @TempDir
-    private Path directory;
-
+abstract class KeyListCases {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isOver = new AtomicBoolean();
+    private final Cluster cluster;
+
+    KeyListCases(Cluster cluster) {
+        this.cluster = cluster;
+    }
 
     @Test
     void listHasAllKeysWrittenBeforeItBeganAndNoDeletedOnes() throws Exception {
         ExecutorService writer = Executors.newSingleThreadExecutor();
-        try (Cluster cluster = Cluster.up(directory, STORE);
-                StatorClient client = cluster.client()) {
+        try (StatorClient client = cluster.patientClient()) {
             BlockingClient store = client.blocking();
             for (int i = 0; i < 100; i++) {
                 put(store, "key" + i);
@@ -61,18 +48,22 @@ class KeyListIT {
             for (int round = 0; round < 5; round++) {
                 assertListIsRight(store);
             }
-            cluster.stator("stop", cluster.node(2).name()).orFail();
+            cluster.inProcess("stop", cluster.node(2).name()).orFail();
             assertListIsRight(store);
 
             isOver.set(true);
             writes.get();
-            assertThat(cluster.stator("keys", "--prefix", "key1").orFail().out().lines())
+            assertThat(cluster.inProcess("keys", "--prefix", "key1")
+                            .orFail()
+                            .out()
+                            .lines())
                     .containsAll(written.stream()
                             .filter(key -> key.startsWith("key1"))
                             .toList());
         } finally {
             isOver.set(true);
             writer.shutdownNow();
+            cluster.inProcess("start", cluster.node(2).name());
         }
     }
 

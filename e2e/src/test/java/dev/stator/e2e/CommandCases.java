@@ -17,35 +17,26 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command, the console in Chromium, and the metrics of one running cluster. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class CommandIT {
+abstract class CommandCases {
     private static final Path BROWSER = Path.of("/usr/bin/chromium");
     private static final Pattern METRIC = Pattern.compile("\\bstator_[a-z0-9_]+");
     private static final Pattern HELP = Pattern.compile("(?m)^# HELP (stator_\\S+) (.*)$");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(stator_\\S+)` \\| (.*?) \\| .+ \\|$");
 
-    private Path directory = Path.of("");
-    private Cluster cluster;
+    private final Cluster cluster;
+    private final Path manifest;
 
-    @BeforeAll
-    void start(@TempDir Path temporary) {
-        directory = temporary;
-        cluster = Cluster.up(directory, "");
-    }
+    @TempDir
+    private Path directory;
 
-    @AfterAll
-    void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
+    /** @param manifest the file from which the cluster was started */
+    CommandCases(Cluster cluster, Path manifest) {
+        this.cluster = cluster;
+        this.manifest = manifest;
     }
 
     @Test
@@ -55,7 +46,8 @@ class CommandIT {
         assertThat(cluster.stator("get", "codes").exit()).isEqualTo(4);
         assertThat(cluster.stator("put", "codes", "milk").exit()).isZero();
         assertThat(cluster.stator("get", "codes").out()).isEqualTo("milk");
-        assertThat(cluster.stator("put", "codes", "-f", value.toString()).exit())
+        assertThat(cluster.stator("put", "codes", "-f", value.toString(), "--timeout", "10s")
+                        .exit())
                 .isZero();
         assertThat(cluster.stator("get", "codes").out()).isEqualTo("from a file");
         assertThat(cluster.stator("delete", "codes").exit()).isZero();
@@ -67,23 +59,23 @@ class CommandIT {
     void valueWithATtlIsDeletedOnEveryNode() {
         Key key = Key.of("session");
 
-        cluster.stator("put", "session", "x7f", "--ttl", "1h").orFail();
+        cluster.inProcess("put", "session", "x7f", "--ttl", "1h").orFail();
         for (Cluster.Node node : cluster.nodes()) {
             assertThat(read(node, key))
                     .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.expires())
                             .isPresent());
         }
-        cluster.stator("put", "session", "x7f", "--ttl", "2s").orFail();
+        cluster.inProcess("put", "session", "x7f", "--ttl", "2s").orFail();
 
         for (Cluster.Node node : cluster.nodes()) {
-            Eventually.within(10, "expiry of the value on " + node.name())
+            Eventually.await("expiry of the value on " + node.name())
                     .until(() -> read(node, key) instanceof ReadResult.NotFound gone && gone.deleted());
         }
         assertThat(cluster.stator("get", "session").exit()).isEqualTo(4);
     }
 
     private ReadResult read(Cluster.Node node, Key key) {
-        try (StatorClient client = cluster.clientOf(node)) {
+        try (StatorClient client = cluster.patientClientOf(node)) {
             return client.get(key).join();
         }
     }
@@ -94,7 +86,7 @@ class CommandIT {
         String curl = "curl -sS --cacert " + cluster.ca() + " ";
         String context =
                 "ctx=$(" + curl + "-o /dev/null -D - " + url + " | tr -d '\\r' | sed -n 's/^stator-context: //ip'); ";
-        Shell shell = Shell.in(newDirectory("sib"));
+        Shell shell = new Shell(directory);
         shell.bash(
                         context + curl + "-X PUT -H \"Stator-Context: $ctx\" --data-binary one " + url + "; " + curl
                                 + "-X PUT -H \"Stator-Context: $ctx\" --data-binary two " + url,
@@ -111,21 +103,21 @@ class CommandIT {
     void stoppedNodeStaysDownAndStartedNodeComesBack() {
         cluster.stator("put", "stays", "here").orFail();
 
-        cluster.stator("stop", cluster.node(2).name()).orFail();
+        cluster.inProcess("stop", cluster.node(2).name()).orFail();
         assertThat(cluster.stator("get", "stays").out()).isEqualTo("here");
         assertThat(cluster.stator("put", "stays", "still").exit()).isZero();
-        cluster.stator("start", cluster.node(2).name()).orFail();
+        cluster.inProcess("start", cluster.node(2).name()).orFail();
 
         assertThat(cluster.stator("get", "stays").out()).isEqualTo("still");
-        assertThat(cluster.stator("status", "--json").out()).contains("\"epoch\"");
+        assertThat(cluster.inProcess("status", "--json").out()).contains("\"epoch\"");
     }
 
     @Test
     void aValueThatCouldNotBeWrittenIsAnError() {
         cluster.stator("put", "cut", "short").orFail();
 
-        Shell.Result full = cluster.bash("./stator get cut --data data > /dev/full");
-        Shell.Result left = cluster.bash("set -o pipefail; ./stator ring --data data | true");
+        Shell.Result full = cluster.bash("./stator get cut > /dev/full");
+        Shell.Result left = cluster.bash("set -o pipefail; ./stator ring | true");
 
         assertThat(full.exit()).isEqualTo(1);
         assertThat(full.err()).isEqualTo("stator: cannot write the output: No space left on device\n");
@@ -138,8 +130,7 @@ class CommandIT {
     /** The manifest comes from {@code kubectl get -o yaml}, saved by an editor on Windows. */
     @Test
     void foregroundClusterEndsWithZeroOnASignalAndStartsAgainWithoutAManifest() throws Exception {
-        Path there = newDirectory("single");
-        String manifest = """
+        String list = """
                 apiVersion: v1
                 items:
                 - apiVersion: stator.dev/v1alpha1
@@ -153,30 +144,30 @@ class CommandIT {
                 kind: List
                 metadata: {resourceVersion: ""}
                 """;
-        Files.write(there.resolve("list.yaml"), ("\ufeff" + manifest).getBytes(StandardCharsets.UTF_16LE));
-        Shell shell = Shell.in(there);
+        Files.write(directory.resolve("list.yaml"), ("\ufeff" + list).getBytes(StandardCharsets.UTF_16LE));
+        Shell shell = Shell.in(directory);
 
-        Shell.Result foreground = shell.bash(
-                "./stator up -f list.yaml --data data > up.log & up=$!; "
-                        + "until grep -q 'Ctrl-C stops it' up.log || ! kill -0 $up; do sleep 0.1; done; "
-                        + "kill -TERM $up; wait $up",
-                100);
-        Shell.Result again = shell.stator("up", "--detach", "--data", "data");
-        Shell.Result down = shell.stator("down", "--data", "data");
+        try (Cluster single = Cluster.in(shell, "data").withReservedPorts("single")) {
+            Shell.Result foreground = shell.bash(
+                    "./stator up -f list.yaml --data data > up.log & up=$!; "
+                            + "until grep -q 'Ctrl-C stops it' up.log || ! kill -0 $up; do sleep 0.1; done; "
+                            + "kill -TERM $up; wait $up",
+                    100);
+            Shell.Result again = single.upAgain();
+            Shell.Result down = single.inProcess("down");
 
-        assertThat(foreground.exit()).as(foreground.err()).isZero();
-        assertThat(again.orFail().out()).contains("The store 'single' serves:");
-        assertThat(down.exit()).isZero();
+            assertThat(foreground.exit()).as(foreground.err()).isZero();
+            assertThat(again.orFail().out()).contains("The store 'single' serves:");
+            assertThat(down.exit()).isZero();
+        }
     }
 
     @Test
     void runningNodeIsNotWipedAndAnEqualManifestChangesNothing() throws IOException {
         String store = cluster.statusOf(0).path("storeId").asText();
-        Path manifest = Path.of("../operator/src/main/resources/dev/stator/operator/api/cart.yaml")
-                .toAbsolutePath();
 
-        Shell.Result wipe = cluster.stator("start", cluster.node(0).name(), "--wipe");
-        Shell.Result apply = cluster.stator("apply", "-f", manifest.toString());
+        Shell.Result wipe = cluster.inProcess("start", cluster.node(0).name(), "--wipe");
+        Shell.Result apply = cluster.inProcess("apply", "-f", manifest.toString());
 
         assertThat(wipe.exit()).isEqualTo(1);
         assertThat(wipe.err()).contains("is running; stop it first");
@@ -186,13 +177,12 @@ class CommandIT {
     }
 
     @Test
-    @Tag("ci") // needs a browser
     void consoleShowsMembersAndTheVersionsOfAKeyAndKeepsTheirTextAsText() {
         assumeThat(Files.isExecutable(BROWSER))
                 .as("no " + BROWSER + ": the console is not tested in a browser")
                 .isTrue();
         String type = "text/x; a=\"<b id=bold>\"";
-        cluster.stator("put", "<i id=key>", "milk", "--content-type", type).orFail();
+        cluster.inProcess("put", "<i id=key>", "milk", "--content-type", type).orFail();
 
         String page = cluster.bash("'" + BROWSER + "' --headless --no-sandbox --disable-gpu --user-data-dir=browser"
                         + " --virtual-time-budget=10000 --dump-dom '"
@@ -236,13 +226,5 @@ class CommandIT {
 
     private static Set<String> metrics(String text) {
         return METRIC.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
-    }
-
-    private Path newDirectory(String name) {
-        try {
-            return Files.createDirectories(directory.resolve(name));
-        } catch (java.io.IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
     }
 }

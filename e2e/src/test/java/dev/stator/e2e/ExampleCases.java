@@ -12,7 +12,6 @@ import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.List;
@@ -20,51 +19,43 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the shopping carts of docs/APPLICATIONS.md against one cluster. */
-@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ExamplesIT {
+abstract class ExampleCases {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String JAVA = "java -cp 'cli/target/lib/*' docs/examples/cart/Cart.java";
+    private static final String JAVA =
+            "java -XX:TieredStopAtLevel=1 -cp 'cli/target/lib/*' docs/examples/cart/Cart.java";
     private static final String PYTHON = "python3 docs/examples/cart/cart.py";
     private static final String GO = "go run docs/examples/cart/cart.go";
     private static final String NODE = "node docs/examples/cart/cart.mjs";
     private static final String UP = "./stator up --detach\n";
 
-    private Path directory = Path.of("");
-    private Shell shell;
-    private Cluster cluster;
-    private StatorClient client;
+    private final Shell shell;
+    private final Cluster cluster;
+    private final StatorClient client;
+
+    ExampleCases(Shell shell, Cluster cluster) {
+        this.shell = shell;
+        this.cluster = cluster;
+        client = cluster.patientClient();
+    }
 
     @BeforeAll
-    void start(@TempDir Path temporary) throws IOException {
-        directory = temporary;
-        shell = Page.shellIn(directory);
-        assumeThat(shell.bash("python3 -c 'import requests' && type go node openssl", 30)
+    void requirePrograms() {
+        assumeThat(shell.bash("python3 -c 'import requests' && type go node openssl", 60)
                         .exit())
                 .as("Python with requests, Go, Node.js and OpenSSL are installed")
                 .isZero();
-        cluster = Cluster.in(shell, ".stator/cart");
-        shell.bash(UP, 120).orFail();
-        client = cluster.client();
     }
 
     @AfterAll
-    void stop() throws IOException {
-        Page.removeLinksIn(directory);
-        if (client != null) {
-            client.close();
-        }
-        if (cluster != null) {
-            cluster.close();
-        }
+    void closeTheClient() {
+        client.close();
     }
 
     @Test
@@ -84,7 +75,7 @@ class ExamplesIT {
         // Each version has removed a line that the other one has, so a wrong merge fails in either order.
         putSiblings(key, "{'a':'milk','b':'','c':'salt','d':'rum'}", "{'a':'milk','b':'tea','c':'','e':'crème'}");
 
-        try (LossyProxy proxy = new LossyProxy(cluster, directory)) {
+        try (LossyProxy proxy = new LossyProxy(cluster, shell.directory())) {
             Shell.Result result = run(proxy.url(), example + " '" + key + "' add jam");
 
             assertThat(result.orFail().out()).matches("cr.+me, jam, milk, rum\n");
@@ -129,14 +120,14 @@ class ExamplesIT {
         Cluster.Node node = cluster.node(0);
         CompletableFuture<Shell.Result> shoppers =
                 CompletableFuture.supplyAsync(() -> run(node.url(), JAVA + " " + key + " shop 8"));
-        Eventually.within(60, "the first items")
+        Eventually.await("the first items")
                 .until(() -> shoppers.isDone() || lines(key).size() >= 16);
 
         ProcessHandle process = ProcessHandle.of(node.pid()).orElseThrow();
         process.destroyForcibly();
         int linesAtTheKill = lines(key).size();
         Shell.Result result = shoppers.join();
-        Eventually.within(60, "the restart of the node")
+        Eventually.await("the restart of the node")
                 .until(() -> cluster.node(0).pid() != node.pid() && cluster.isReady(0));
 
         // Each round of a shopper leaves one line with an item and one removed line.
@@ -165,7 +156,7 @@ class ExamplesIT {
 
     /** Returns the lines of all versions of a cart. A removed line has the empty item. */
     private Map<String, String> lines(String key) throws IOException {
-        ReadResult result = Eventually.within(30, "a read of " + key)
+        ReadResult result = Eventually.await("a read of " + key)
                 .until(() -> client.get(Key.of(key)).join(), read -> !(read instanceof ReadResult.Failed));
         List<byte[]> versions = List.of();
         if (result instanceof ReadResult.Found found) {

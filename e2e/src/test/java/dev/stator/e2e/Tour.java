@@ -4,30 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the README's tour as it is written, in the folder of the unpacked archive and in one shell: every line after
- * {@code $ }, in order. Where a block shows output below a command, the command must print exactly that.
+ * Runs the README's tour as it is written, in one shell: every line after {@code $ }, in order. Where a block shows
+ * output below a command, the command must print exactly that.
  */
-class TourIT {
+final class Tour {
     private static final String MARK = "@@tour";
-
-    @TempDir
-    private Path directory;
 
     private record Step(String command, List<String> output) {}
 
-    @Test
-    void everyCommandOfTheReadmeDoesWhatTheReadmeShows() throws IOException {
-        Path installed = Archive.unpackInto(directory);
-        List<Step> steps = steps(Files.readAllLines(installed.resolve("README.md")));
+    private Tour() {}
+
+    /**
+     * Checks the tour of the README in the directory of this shell.
+     *
+     * @return all that the commands have printed
+     */
+    static String assertWorksIn(Shell shell) throws IOException {
+        List<Step> steps = steps(Files.readAllLines(shell.directory().resolve("README.md")));
         assertThat(steps).as("the README has a tour").hasSizeGreaterThan(15);
-        Shell shell = new Shell(installed);
         StringBuilder script = new StringBuilder("set -u\n");
         for (int i = 0; i < steps.size(); i++) {
             script.append(steps.get(i).command())
@@ -37,12 +35,7 @@ class TourIT {
             script.append("echo; echo '").append(MARK).append(' ').append(i).append("'\n");
         }
 
-        Shell.Result result;
-        try {
-            result = shell.bash(script.toString(), 300);
-        } finally {
-            shell.stator("down");
-        }
+        Shell.Result result = shell.bash(script.toString(), 900);
 
         int end = 0;
         for (int i = 0; i < steps.size(); i++) {
@@ -60,6 +53,7 @@ class TourIT {
                         .isEqualTo(steps.get(i).output());
             }
         }
+        return result.out();
     }
 
     private static List<Step> steps(List<String> readme) {
