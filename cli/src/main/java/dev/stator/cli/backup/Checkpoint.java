@@ -22,8 +22,4 @@ record Checkpoint(List<Part> parts, String after, boolean done) {
         return new Checkpoint(
                 Stream.concat(parts.stream(), part.stream()).toList(), cursor.orElse(""), cursor.isEmpty());
     }
-
-    long keys() {
-        return parts.stream().mapToLong(Part::keys).sum();
-    }
 }

@@ -7,7 +7,7 @@ import dev.stator.operator.api.Manifest;
 import java.util.Optional;
 
 /** Stores the last manifest of a local cluster, and refuses changes of immutable fields. */
-final class ManifestFile {
+public final class ManifestFile {
     private ManifestFile() {}
 
     static void write(ClusterDirectory directory, KeyValueStore store) throws Failure {
@@ -31,8 +31,7 @@ final class ManifestFile {
                 + "; delete it, and name the manifest of this store with 'stator up -f FILE'");
     }
 
-    /** Reads a manifest that a command has sent. */
-    static KeyValueStore parse(String manifest) throws Failure {
+    public static KeyValueStore parse(String manifest) throws Failure {
         Manifest.Result result = Manifest.load(manifest);
         if (result instanceof Manifest.Loaded loaded) {
             return loaded.store();

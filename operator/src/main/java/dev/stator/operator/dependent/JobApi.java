@@ -56,12 +56,7 @@ public final class JobApi {
 
     /** Returns why Kubernetes creates no Job for a CronJob, or no pod for a Job. */
     public Optional<String> refusal(HasMetadata owner) {
-        return Refusals.newest(client.v1()
-                .events()
-                .inNamespace(names.namespace())
-                .withField("involvedObject.uid", owner.getMetadata().getUid())
-                .list()
-                .getItems());
+        return Refusals.of(client, owner);
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.stator.operator.dependent;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.api.model.Event;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the reason why Kubernetes creates no pods for a StatefulSet, such as a quota or a policy (pure). Only the
+ * Finds the reason why Kubernetes creates no pods for a StatefulSet, such as a quota or a policy. Only the
  * events of the controller have it: the StatefulSet itself just has fewer pods than it wants.
  */
 final class Refusals {
@@ -16,6 +18,10 @@ final class Refusals {
     private static final String BEFORE_THE_CAUSE = " failed error: ";
 
     private Refusals() {}
+
+    static Optional<String> of(KubernetesClient client, HasMetadata owner) {
+        return newest(client.v1().events().inNamespace(owner.getMetadata().getNamespace()).withField("involvedObject.uid", owner.getMetadata().getUid()).list().getItems());
+    }
 
     /** @param events the events of one StatefulSet; a later event of a created pod cancels earlier refusals */
     static Optional<String> newest(List<Event> events) {

@@ -396,12 +396,7 @@ public final class StoreApi {
 
     /** Returns why Kubernetes does not create the missing pods of the StatefulSet, if its controller reports that. */
     public Optional<String> refusal(StatefulSet set) {
-        return Refusals.newest(client.v1()
-                .events()
-                .inNamespace(names.namespace())
-                .withField("involvedObject.uid", set.getMetadata().getUid())
-                .list()
-                .getItems());
+        return Refusals.of(client, set);
     }
 
     /** Returns the host of this name; empty if there is none. */

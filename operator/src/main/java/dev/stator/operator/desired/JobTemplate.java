@@ -1,5 +1,8 @@
 package dev.stator.operator.desired;
 
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRule;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRuleBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.PodSecurity;
@@ -128,26 +131,23 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
      */
     private static PodFailurePolicy failures() {
         return new PodFailurePolicyBuilder()
-                .addNewRule()
-                .withAction("Count")
-                .withNewOnExitCodes()
-                .withContainerName(JobRun.CONTAINER)
-                .withOperator("In")
-                .withValues(JobRun.FAILURE)
-                .endOnExitCodes()
-                .endRule()
+                .addToRules(onExit(JobRun.FAILURE, "Count"))
                 .addNewRule()
                 .withAction("Ignore")
                 .addNewOnPodCondition("True", "DisruptionTarget")
                 .endRule()
-                .addNewRule()
-                .withAction("FailJob")
+                .addToRules(onExit(WRONG_USAGE, "FailJob"))
+                .build();
+    }
+
+    private static PodFailurePolicyRule onExit(int code, String action) {
+        return new PodFailurePolicyRuleBuilder()
+                .withAction(action)
                 .withNewOnExitCodes()
                 .withContainerName(JobRun.CONTAINER)
                 .withOperator("In")
-                .withValues(WRONG_USAGE)
+                .withValues(code)
                 .endOnExitCodes()
-                .endRule()
                 .build();
     }
 
@@ -179,28 +179,8 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                         .distinct()
                         .toList())
                 .withContainers(container(arguments, secret))
-                .addNewVolume()
-                .withName("tmp")
-                .withNewEmptyDir()
-                .withSizeLimit(TMP)
-                .endEmptyDir()
-                .endVolume()
-                .addToVolumes(new VolumeBuilder()
-                        .withName("ca")
-                        .withSecret(address.trusted())
-                        .build())
-                .addAllToVolumes(secret.map(JobTemplate::volume).stream().toList())
-                .build();
-    }
-
-    /** The volume is optional, so that a missing Secret fails at the variables: only then the pod's status names it. */
-    private static Volume volume(String secret) {
-        return new VolumeBuilder()
-                .withName("s3")
-                .withNewSecret()
-                .withSecretName(secret)
-                .withOptional(true)
-                .endSecret()
+                .addToVolumes(PodParts.tmp(TMP), PodParts.secret("ca", address.trusted()))
+                .addAllToVolumes(secret.map(name -> PodParts.secret("s3", new SecretVolumeSource(null, List.of(), true, name))).stream().toList())
                 .build();
     }
 
@@ -217,42 +197,15 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .withEnvFrom(secret.map(name -> new EnvFromSource(null, null, new SecretEnvSource(name, null))).stream()
                         .toList())
                 .withEnv(
-                        field("JOB_NAME", "metadata.labels['batch.kubernetes.io/job-name']"),
-                        field("JOB_UID", "metadata.labels['batch.kubernetes.io/controller-uid']"),
+                        PodParts.field("JOB_NAME", "metadata.labels['batch.kubernetes.io/job-name']"),
+                        PodParts.field("JOB_UID", "metadata.labels['batch.kubernetes.io/controller-uid']"),
                         new EnvVar("STORE_URL", address.url(), null),
                         new EnvVar("STATOR_WARNINGS_FILE", "/dev/termination-log", null))
                 .withResources(pools().resources())
-                .withNewSecurityContext()
-                .withAllowPrivilegeEscalation(false)
-                .withReadOnlyRootFilesystem(true)
-                .withNewCapabilities()
-                .withDrop("ALL")
-                .endCapabilities()
-                .endSecurityContext()
-                .addNewVolumeMount()
-                .withName("tmp")
-                .withMountPath("/tmp")
-                .endVolumeMount()
-                .addToVolumeMounts(readOnly("ca", CA))
+                .withSecurityContext(PodParts.unprivileged().build())
+                .addToVolumeMounts(PodParts.writable("tmp", "/tmp"), PodParts.readOnly("ca", CA))
                 .addAllToVolumeMounts(
-                        secret.map(name -> readOnly("s3", SECRET)).stream().toList())
-                .build();
-    }
-
-    private static EnvVar field(String name, String path) {
-        return new EnvVarBuilder()
-                .withName(name)
-                .withNewValueFrom()
-                .withNewFieldRef("v1", path)
-                .endValueFrom()
-                .build();
-    }
-
-    private static VolumeMount readOnly(String volume, String path) {
-        return new VolumeMountBuilder()
-                .withName(volume)
-                .withMountPath(path)
-                .withReadOnly(true)
+                        secret.map(name -> PodParts.readOnly("s3", SECRET)).stream().toList())
                 .build();
     }
 }

@@ -130,21 +130,10 @@ final class NodeEnvironment {
     }
 
     private void field(String name, String path) {
-        variables.add(new EnvVarBuilder()
-                .withName(name)
-                .withNewValueFrom()
-                .withNewFieldRef()
-                .withApiVersion("v1")
-                .withFieldPath(path)
-                .endFieldRef()
-                .endValueFrom()
-                .build());
+        variables.add(PodParts.field(name, path));
     }
 
     private void add(String name, Object value) {
-        variables.add(new EnvVarBuilder()
-                .withName(name)
-                .withValue(String.valueOf(value))
-                .build());
+        variables.add(new EnvVar(name, String.valueOf(value), null));
     }
 }

@@ -43,31 +43,25 @@ public final class NodeNetwork {
     static NetworkPolicy policy(KeyValueStore store, NetworkAccess access) {
         Names names = Names.of(store);
         NetworkPolicyPeer nodes = new NetworkPolicyPeerBuilder()
-                .withNewPodSelector()
-                .withMatchLabels(names.selector())
-                .endPodSelector()
+                .withPodSelector(selector(names.selector()))
                 .build();
         NetworkPolicyPeer operator = new NetworkPolicyPeerBuilder()
                 .withNewNamespaceSelector()
                 .endNamespaceSelector()
-                .withNewPodSelector()
-                .withMatchLabels(new TreeMap<>(OPERATOR))
-                .endPodSelector()
+                .withPodSelector(selector(new TreeMap<>(OPERATOR)))
                 .build();
         List<NetworkPolicyIngressRule> ingress = new ArrayList<>();
         if (access.clients() == null || !access.clients().isEmpty()) { // a rule without peers lets everyone in
             ingress.add(rule(Names.HTTPS, Objects.requireNonNullElse(access.clients(), List.of())));
         }
         if (hasJobs(store)) {
-            ingress.add(rule(Names.HTTPS, List.of(new NetworkPolicyPeer(null, null, jobPods(names)))));
+            ingress.add(rule(Names.HTTPS, List.of(new NetworkPolicyPeer(null, null, selector(names.jobLabels())))));
         }
         ingress.add(rule(Names.INTERNODE, List.of(nodes, operator)));
         ingress.add(rule(Names.ADMIN, List.of()));
         return new NetworkPolicyBuilder(named(store, names.store()))
                 .withNewSpec()
-                .withNewPodSelector()
-                .withMatchLabels(names.selector())
-                .endPodSelector()
+                .withPodSelector(selector(names.selector()))
                 .withPolicyTypes("Ingress", "Egress")
                 .withIngress(ingress)
                 .withEgress(hasOtherContainers(store) ? List.of(new NetworkPolicyEgressRule()) : egress(nodes))
@@ -85,7 +79,7 @@ public final class NodeNetwork {
         }
         return Optional.of(new NetworkPolicyBuilder(named(store, Names.of(store).jobPolicy()))
                 .withNewSpec()
-                .withPodSelector(jobPods(Names.of(store)))
+                .withPodSelector(selector(Names.of(store).jobLabels()))
                 .withPolicyTypes("Ingress", "Egress")
                 .withEgress(new NetworkPolicyEgressRule())
                 .endSpec()
@@ -96,8 +90,8 @@ public final class NodeNetwork {
         return store.getSpec().backup() != null || store.getSpec().restoreFrom() != null;
     }
 
-    private static LabelSelector jobPods(Names names) {
-        return new LabelSelectorBuilder().withMatchLabels(names.jobLabels()).build();
+    private static LabelSelector selector(Map<String, String> labels) {
+        return new LabelSelectorBuilder().withMatchLabels(labels).build();
     }
 
     /**

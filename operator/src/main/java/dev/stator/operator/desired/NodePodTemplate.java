@@ -1,5 +1,6 @@
 package dev.stator.operator.desired;
 
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
@@ -106,18 +107,8 @@ final class NodePodTemplate {
                 .withTopologySpreadConstraints(
                         extras.map(PodSettings::topologySpreadConstraints).orElse(List.of()))
                 .withContainers(container(clusterId, image))
-                .addNewVolume()
-                .withName("tmp")
-                .withNewEmptyDir()
-                .withSizeLimit(new Quantity("128Mi"))
-                .endEmptyDir()
-                .endVolume()
-                .addNewVolume()
-                .withName("tls")
-                .withNewSecret()
-                .withSecretName(names.tls())
-                .endSecret()
-                .endVolume()
+                .addToVolumes(PodParts.tmp(new Quantity("128Mi")))
+                .addToVolumes(PodParts.secret("tls", new SecretVolumeSource(null, List.of(), null, names.tls())))
                 .addToVolumes(internode())
                 .endSpec()
                 .build();
@@ -215,32 +206,12 @@ final class NodePodTemplate {
                 .withStartupProbe(probe("/healthz", 1, START_SECONDS_MAX))
                 .withLivenessProbe(probe("/healthz", 10, 6))
                 .withReadinessProbe(probe("/readyz", 1, 3))
-                .withNewSecurityContext()
-                .withAllowPrivilegeEscalation(false)
-                .withReadOnlyRootFilesystem(true)
-                .withRunAsNonRoot(true)
-                .withNewCapabilities()
-                .withDrop("ALL")
-                .endCapabilities()
-                .endSecurityContext()
-                .addNewVolumeMount()
-                .withName(Names.VOLUME)
-                .withMountPath(NodeEnvironment.DATA)
-                .endVolumeMount()
-                .addNewVolumeMount()
-                .withName("tmp")
-                .withMountPath("/tmp")
-                .endVolumeMount()
-                .addNewVolumeMount()
-                .withName("tls")
-                .withMountPath(NodeEnvironment.TLS)
-                .withReadOnly(true)
-                .endVolumeMount()
-                .addNewVolumeMount()
-                .withName("internode")
-                .withMountPath(NodeEnvironment.INTERNODE)
-                .withReadOnly(true)
-                .endVolumeMount()
+                .withSecurityContext(PodParts.unprivileged().withRunAsNonRoot(true).build())
+                .withVolumeMounts(
+                        PodParts.writable(Names.VOLUME, NodeEnvironment.DATA),
+                        PodParts.writable("tmp", "/tmp"),
+                        PodParts.readOnly("tls", NodeEnvironment.TLS),
+                        PodParts.readOnly("internode", NodeEnvironment.INTERNODE))
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.cli.command.cluster;
 
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.CurrentProcess;
 import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.UsageException;
@@ -72,7 +73,7 @@ final class LinkedStart {
                 throw new UsageException("--links: there is no store in " + directory.root());
             }
             String yaml = own.orElse(usual);
-            stores.add(new LocalLinks.Store(parts[0], directory, ManifestOption.parse(yaml), isRunning));
+            stores.add(new LocalLinks.Store(parts[0], directory, ManifestFile.parse(yaml), isRunning));
             if (!isRunning) {
                 starting.put(directory, yaml);
             }

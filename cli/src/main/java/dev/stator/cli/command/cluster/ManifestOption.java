@@ -1,5 +1,6 @@
 package dev.stator.cli.command.cluster;
 
+import dev.stator.cli.local.ManifestFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.command.Terminal;
@@ -27,17 +28,9 @@ final class ManifestOption {
 
     private ManifestOption() {}
 
-    static KeyValueStore parse(String yaml) throws Failure {
-        Manifest.Result result = Manifest.load(yaml);
-        if (result instanceof Manifest.Loaded loaded) {
-            return loaded.store();
-        }
-        throw new Failure(((Manifest.Refused) result).message());
-    }
-
     /** Reads a manifest that a user gives for a running cluster. */
     static KeyValueStore ofRunning(String yaml) throws Failure {
-        KeyValueStore store = parse(yaml);
+        KeyValueStore store = ManifestFile.parse(yaml);
         if (store.getSpec().links() != null) {
             throw new Failure("the manifest has 'spec.links', which is for Kubernetes; take it out, and link local"
                     + " stores with 'stator up --links eu,us'");
@@ -54,7 +47,7 @@ final class ManifestOption {
         String yaml = TextFile.read(file, terminal.in());
         ObjectMapper json = new ObjectMapper();
         JsonNode spec = json.valueToTree(ofRunning(yaml).getSpec());
-        JsonNode defaults = json.valueToTree(parse(Manifest.exampleYaml()).getSpec());
+        JsonNode defaults = json.valueToTree(ManifestFile.parse(Manifest.exampleYaml()).getSpec());
         List<String> ignored = new ArrayList<>(differing("spec.", IGNORED, spec, defaults));
         JsonNode pools = spec.path("nodePools");
         for (int i = 0; i < pools.size(); i++) {

@@ -1,5 +1,6 @@
 package dev.stator.cli.command.cluster;
 
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.TextFile;
 import dev.stator.cli.local.ClusterDirectory;
@@ -22,7 +23,7 @@ public final class SuperviseCommand extends Subcommand {
         StopOnSignal signal = StopOnSignal.install();
         LocalCluster cluster = signal.start(
                 new ClusterDirectory(data),
-                ManifestOption.parse(TextFile.read(file, terminal().in())),
+                ManifestFile.parse(TextFile.read(file, terminal().in())),
                 terminal().out()::println);
         ServingCheck.require(cluster.file());
         signal.supervise(cluster, () -> terminal().out().println(DetachedSupervisor.SERVING));

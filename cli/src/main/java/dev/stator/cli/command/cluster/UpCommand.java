@@ -1,5 +1,6 @@
 package dev.stator.cli.command.cluster;
 
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.CurrentProcess;
 import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.Subcommand;
@@ -79,9 +80,9 @@ public final class UpCommand extends Subcommand {
         if (file == null) {
             String bundled = Manifest.exampleYaml();
             directory =
-                    data.presentOr(ManifestOption.parse(bundled).getMetadata().getName());
+                    data.presentOr(ManifestFile.parse(bundled).getMetadata().getName());
             yaml = LocalCommands.manifest(directory).orElse(bundled);
-            store = ManifestOption.parse(yaml);
+            store = ManifestFile.parse(yaml);
         } else {
             yaml = ManifestOption.read(file, terminal());
             store = ManifestOption.ofRunning(yaml);

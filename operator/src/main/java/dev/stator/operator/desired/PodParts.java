@@ -1,0 +1,48 @@
+package dev.stator.operator.desired;
+
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
+import io.fabric8.kubernetes.api.model.Capabilities;
+import java.util.List;
+
+/** Builds the parts that the pods of nodes and of Jobs have in common. */
+final class PodParts {
+    private PodParts() {}
+
+    static SecurityContextBuilder unprivileged() {
+        return new SecurityContextBuilder().withAllowPrivilegeEscalation(false).withReadOnlyRootFilesystem(true).withCapabilities(new Capabilities(List.of(), List.of("ALL")));
+    }
+
+    static Volume tmp(Quantity sizeLimit) {
+        return new VolumeBuilder().withName("tmp").withEmptyDir(new EmptyDirVolumeSource(null, sizeLimit)).build();
+    }
+
+    static Volume secret(String name, SecretVolumeSource source) {
+        return new VolumeBuilder().withName(name).withSecret(source).build();
+    }
+
+    static VolumeMount writable(String volume, String path) {
+        return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
+    }
+
+    static VolumeMount readOnly(String volume, String path) {
+        return writable(volume, path).edit().withReadOnly(true).build();
+    }
+
+    static EnvVar field(String name, String path) {
+        return new EnvVarBuilder()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewFieldRef("v1", path)
+                .endValueFrom()
+                .build();
+    }
+}
