@@ -4,7 +4,5 @@
  *
  * <p>Knows the HTTP API and the ring, and nothing about the inside of a node: contexts are opaque here.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -14,16 +14,8 @@ import org.slf4j.LoggerFactory;
  * Logs events of the cluster, updates the internode connections after a ring change, and ends the process if it must
  * not run.
  */
-final class ClusterEventLogger implements ClusterEvents {
+record ClusterEventLogger(Internode internode, Consumer<Throwable> onFatal) implements ClusterEvents {
     private static final Logger log = LoggerFactory.getLogger(ClusterEventLogger.class);
-
-    private final Internode internode;
-    private final Consumer<Throwable> onFatal;
-
-    ClusterEventLogger(Internode internode, Consumer<Throwable> onFatal) {
-        this.internode = internode;
-        this.onFatal = onFatal;
-    }
 
     @Override
     public void ringSeen(RingState ring) {

@@ -11,24 +11,13 @@ import java.util.function.Consumer;
 /**
  * Records in the data directory that an administrator accepts the lost writes of a quarantined node, for the next
  * start.
+ *
+ * @param disk runs one task at a time, which may block
+ * @param end ends the process, which its supervisor restarts
  */
-final class RollbackAcceptance implements RollbackControl {
-    private final DataDirectory directory;
-    private final BooleanSupplier isQuarantined;
-    private final Executor disk;
-    private final Consumer<Throwable> end;
-
-    /**
-     * @param disk runs one task at a time, which may block
-     * @param end ends the process, which its supervisor restarts
-     */
-    RollbackAcceptance(DataDirectory directory, BooleanSupplier isQuarantined, Executor disk, Consumer<Throwable> end) {
-        this.directory = directory;
-        this.isQuarantined = isQuarantined;
-        this.disk = disk;
-        this.end = end;
-    }
-
+record RollbackAcceptance(
+        DataDirectory directory, BooleanSupplier isQuarantined, Executor disk, Consumer<Throwable> end)
+        implements RollbackControl {
     @Override
     public void accept(DiskId diskId, Consumer<Acceptance> then) {
         disk.execute(() -> then.accept(save(diskId)));

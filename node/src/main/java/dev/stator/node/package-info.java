@@ -1,5 +1,3 @@
 /** Assembles a node from its configuration, protocols and adapters, and starts and stops it. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -15,10 +15,13 @@ import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.hotspot.DefaultExports;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +71,9 @@ public final class OperatorMain {
     private static final int RETRY_MILLIS_MAX = 30_000;
     private static final Duration END_MAX = Duration.ofSeconds(5); // passes end in this time; kubelet waits ten seconds
     private static final Duration LOOK_AGAIN_AT_LEAST = Duration.ofMinutes(10);
+    private static final Path RESOLVER_FILE = Path.of("/etc/resolv.conf");
+    private static final String SEARCH = "search";
+    private static final String SERVICES = "svc.";
 
     private OperatorMain() {}
 
@@ -134,7 +140,7 @@ public final class OperatorMain {
     }
 
     static StoreReconciler register(Operator operator, OperatorConfig config, KubernetesClient client, PodNodes nodes) {
-        String domain = ClusterDomain.read().orElse(Platform.DEFAULT.domain());
+        String domain = clusterDomain().orElse(Platform.DEFAULT.domain());
         UpgradeTurns turns = new UpgradeTurns(client, config.namespaces(), config.maxStoresUpgradedAtOnce());
         Installation installation = new Installation(client, config.ownName().map(name -> config.ownNamespace()));
         StoreReconciler stores = new StoreReconciler(
@@ -156,5 +162,25 @@ public final class OperatorMain {
             }
         });
         return stores;
+    }
+
+    /** Returns the domain of Services, by the search list that kubelet writes; empty outside of a pod. */
+    static Optional<String> clusterDomain() {
+        try {
+            return clusterDomain(Files.readString(RESOLVER_FILE));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    static Optional<String> clusterDomain(String resolverConfiguration) {
+        return resolverConfiguration
+                .lines()
+                .map(line -> line.strip().split("\\s+"))
+                .filter(words -> words[0].equals(SEARCH))
+                .flatMap(Stream::of)
+                .filter(domain -> domain.startsWith(SERVICES) && domain.length() > SERVICES.length())
+                .map(domain -> domain.substring(SERVICES.length()).replaceFirst("\\.$", ""))
+                .findFirst();
     }
 }

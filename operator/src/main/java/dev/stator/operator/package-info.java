@@ -1,5 +1,3 @@
 /** The operator: {@link dev.stator.operator.OperatorMain} reads the configuration and connects the other packages. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator;
-
-import org.jspecify.annotations.NullMarked;

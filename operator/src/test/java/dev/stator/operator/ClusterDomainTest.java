@@ -8,7 +8,7 @@ class ClusterDomainTest {
 
     @Test
     void domainIsReadFromTheSearchListOfAPod() {
-        assertThat(ClusterDomain.of("""
+        assertThat(OperatorMain.clusterDomain("""
             nameserver 10.96.0.10
             search shop.svc.k8s.example.com svc.k8s.example.com k8s.example.com example.com
             options ndots:5
@@ -17,8 +17,8 @@ class ClusterDomainTest {
 
     @Test
     void machineOutsideOfKubernetesHasNoDomain() {
-        assertThat(ClusterDomain.of("nameserver 127.0.0.53\nsearch example.com svc.\n"))
+        assertThat(OperatorMain.clusterDomain("nameserver 127.0.0.53\nsearch example.com svc.\n"))
                 .isEmpty();
-        assertThat(ClusterDomain.of("")).isEmpty();
+        assertThat(OperatorMain.clusterDomain("")).isEmpty();
     }
 }

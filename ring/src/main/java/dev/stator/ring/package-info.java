@@ -6,7 +6,5 @@
  *
  * <p>All code here is pure: it knows nothing of time, files, sockets, threads or JSON.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.ring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Architecture rules and tools for the tests of all modules. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.testkit;
-
-import org.jspecify.annotations.NullMarked;

@@ -5,11 +5,13 @@ import dev.stator.cli.local.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -19,11 +21,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.HttpStatusCode;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
@@ -38,6 +48,11 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Destination implements Destination {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int PRECONDITION_FAILED = 412;
+    private static final Duration RETRY_PAUSE_MIN = Duration.ofMillis(200);
+    private static final Duration RETRY_PAUSE_MAX = Duration.ofSeconds(20);
+
+    /** The timeout of a socket holds only for reads, so an upload to a server that has stopped would wait for ever. */
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(10);
 
     private final S3Address address;
     private final Encryption encryption;
@@ -54,7 +69,7 @@ final class S3Destination implements Destination {
         this.encryption = encryption;
         this.failures = new S3Failures(address.bucket(), settings);
         this.http = new AwsHttpClient(settings, CaBundle.alone(settings));
-        this.client = S3Clients.open(settings, http);
+        this.client = client(settings, http);
     }
 
     @Override
@@ -298,5 +313,40 @@ final class S3Destination implements Destination {
         public void close() throws IOException {
             file.close();
         }
+    }
+
+    /**
+     * Opens a client with the user's settings, and without those defaults of the SDK that fail with other servers than
+     * Amazon's, or that end a long job too easily.
+     *
+     * @throws IllegalArgumentException if a setting is wrong
+     */
+    private static S3Client client(AwsSettings settings, SdkHttpClient http) {
+        Optional<URI> endpoint = settings.endpoint("s3");
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClient(http)
+                .region(Region.of(settings.region()))
+                .credentialsProvider(CredentialSource.of(settings))
+                .forcePathStyle(settings.usesPathStyle())
+                // Amazon's servers name the region of a bucket themselves.
+                .crossRegionAccessEnabled(endpoint.isEmpty())
+                // By default a checksum follows a body in chunks, which many servers refuse. Puts have a Content-MD5.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .overrideConfiguration(calls -> calls.defaultProfileFile(settings.profiles())
+                        .defaultProfileName(settings.profileName())
+                        .retryStrategy(retries(settings.attemptsMax()))
+                        .apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
+        endpoint.ifPresent(builder::endpointOverride);
+        return builder.build();
+    }
+
+    private static RetryStrategy retries(int attemptsMax) {
+        return AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .maxAttempts(attemptsMax)
+                .backoffStrategy(BackoffStrategy.exponentialDelayHalfJitter(RETRY_PAUSE_MIN, RETRY_PAUSE_MAX))
+                .circuitBreakerEnabled(false)
+                .build();
     }
 }

@@ -5,6 +5,9 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -56,6 +59,7 @@ public final class Bench {
     private static final int VALUE_BYTES_MAX = 16 << 20;
     private static final int VALUES_MAX = 64;
     private static final int ALL_VALUES_BYTES_MAX = 64 << 20;
+    private static final long MICROS_PER_TICK = 10_000; // USER_HZ is 100 on every Linux that Java runs on
 
     private final StatorClient client;
     private final Plan plan;
@@ -105,12 +109,12 @@ public final class Bench {
         }
         watch("warming up", plan.warmupSeconds());
         isMeasuring = true;
-        OptionalLong cpuBefore = NodeCpu.micros(nodePids);
+        OptionalLong cpuBefore = cpuMicros(nodePids);
         long begin = System.nanoTime();
         watch("measuring", plan.seconds());
         isMeasuring = false;
         double seconds = (System.nanoTime() - begin) / 1e9;
-        OptionalLong cpuAfter = NodeCpu.micros(nodePids);
+        OptionalLong cpuAfter = cpuMicros(nodePids);
         isRunning = false;
         loops.await(15, TimeUnit.SECONDS);
         OptionalLong cpu = cpuBefore.isPresent() && cpuAfter.isPresent()
@@ -245,5 +249,20 @@ public final class Bench {
             }
             return true;
         }
+    }
+
+    /** Returns the CPU time of the processes; empty if one has ended, or on other systems than Linux. */
+    private static OptionalLong cpuMicros(List<Long> pids) {
+        long ticks = 0;
+        for (long pid : pids) {
+            try {
+                String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+                String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+                ticks += Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+            } catch (IOException | NumberFormatException e) {
+                return OptionalLong.empty();
+            }
+        }
+        return pids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(ticks * MICROS_PER_TICK);
     }
 }

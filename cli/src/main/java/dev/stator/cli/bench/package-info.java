@@ -1,5 +1,3 @@
 /** Puts load on a store and reports throughput, latency and CPU time. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.bench;
-
-import org.jspecify.annotations.NullMarked;

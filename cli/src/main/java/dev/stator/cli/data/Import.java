@@ -2,6 +2,9 @@ package dev.stator.cli.data;
 
 import dev.stator.client.BatchingClient;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.Key;
+import io.netty.util.collection.LongObjectHashMap;
+import io.netty.util.collection.LongObjectMap;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -94,5 +97,24 @@ public final class Import {
                 new KeyImport(batches, entry, replaces, entry.versions().size() == 1 || keepsSiblings.getAsBoolean());
         batch.add(place, bytes, () -> (bytes > BATCHED_BYTES_MAX ? client.get(entry.key()) : batches.get(entry.key()))
                 .thenCompose(work::after));
+    }
+
+    /**
+     * Remembers the line of each key of a file. Keys count as equal if the first 64 bits of their MD5 are. It remembers
+     * two million keys, twice as many as a spreadsheet has rows; exports have no key twice.
+     */
+    private static final class SeenKeys {
+        private static final int KEYS_MAX = 2 << 20;
+
+        private final LongObjectMap<Long> lines = new LongObjectHashMap<>(); // takes less memory than a HashMap
+
+        /** Returns the earlier line of the key, or 0 and remembers this one. */
+        long lineOf(Key key, long line) {
+            Long earlier = lines.get(key.position());
+            if (earlier == null && lines.size() < KEYS_MAX) {
+                lines.put(key.position(), Long.valueOf(line));
+            }
+            return earlier == null ? 0 : earlier;
+        }
     }
 }

@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads the rows below a {@link TableHeader} as spreadsheets save them (RFC 4180), and lines of key and tab and value,
@@ -20,6 +22,10 @@ import java.util.Optional;
  */
 final class TableRows implements Lines {
     private static final int CELL_CHARS_MAX = 16 << 20; // the largest value of a store
+    private static final String LETTERS = "\\tnrbfv0";
+    private static final String MEANINGS = "\\\t\n\r\b\f\u000b\0";
+    private static final Pattern ESCAPED = Pattern.compile("(?:[^\\\\]|\\\\[\\\\tnrbfv0])*+", Pattern.DOTALL);
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
     private final TableHeader header;
     private final TextLines text;
@@ -161,6 +167,38 @@ final class TableRows implements Lines {
     private String meaning(String cell, String row) {
         boolean isPlain = cell.indexOf('\\') < 0 && !cell.equals("NULL");
         boolean isQuoted = !isPlain && hasQuotes && row.contains('"' + cell.replace("\"", "\"\"") + '"');
-        return isPlain || isQuoted ? cell : Cells.meaning(cell, header.separator(), hasEscapes);
+        return isPlain || isQuoted ? cell : meaning(cell, header.separator(), hasEscapes);
+    }
+
+    /**
+     * Returns the text that a cell without quotes stands for. {@code jq @tsv}, {@code mysql -B} and {@code COPY} write
+     * {@code \n} for a line break, {@code \\} for a backslash, and a marker where there is no value. A path such as
+     * {@code C:\new} looks the same, so a cell with two meanings is refused until the user tells which it has.
+     *
+     * @param hasEscapes whether backslashes escape; empty if the user has not told, and then between commas they do not
+     * @throws IllegalArgumentException if the cell stands for no text, or for one of two
+     */
+    private static String meaning(String cell, char separator, Optional<Boolean> hasEscapes) {
+        if (hasEscapes.isPresent() && !hasEscapes.get()) {
+            return cell;
+        }
+        if (cell.equals("\\N") || cell.equals("NULL")) {
+            throw new IllegalArgumentException("it has " + cell + " for no value; --no-escapes takes it as text");
+        }
+        boolean isEscaped = ESCAPED.matcher(cell).matches();
+        if (hasEscapes.isEmpty() && (separator != '\t' || !isEscaped)) {
+            return cell;
+        }
+        if (hasEscapes.isEmpty()) {
+            throw new IllegalArgumentException("it has a backslash: add --escapes if \\n is a line break and \\\\ a"
+                    + " backslash, as jq, mysql and COPY write them, or --no-escapes if they are text");
+        }
+        if (!isEscaped) {
+            throw new IllegalArgumentException(
+                    "it has a backslash that is not an escape sequence; --no-escapes takes it as text");
+        }
+        return ESCAPE.matcher(cell)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(String.valueOf(MEANINGS.charAt(LETTERS.indexOf(found.group(1))))));
     }
 }

@@ -3,7 +3,5 @@
  * store ({@link dev.stator.cli.data.Import}), and copies or deletes what a store lists. Knows nothing of options and
  * local clusters.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.data;
-
-import org.jspecify.annotations.NullMarked;

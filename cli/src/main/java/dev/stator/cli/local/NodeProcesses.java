@@ -7,6 +7,8 @@ import dev.stator.operator.api.Rebalance;
 import dev.stator.ring.change.RebalanceSettings;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -39,6 +41,7 @@ final class NodeProcesses {
 
     private static final long POLL_MILLIS = 50;
     private static final long POLL_MILLIS_EACH = 15; // questions take processors from nodes that start
+    private static final int LOG_TAIL_BYTES_MAX = 16 << 10;
 
     private final ClusterDirectory directory;
     private final StartOptions options;
@@ -258,7 +261,7 @@ final class NodeProcesses {
 
     private String lastLogLine(String node) {
         Path log = directory.nodeLog(node);
-        return "; its log " + log + " ends with: " + LogTail.of(log);
+        return "; its log " + log + " ends with: " + lastLine(log);
     }
 
     private ProcessHandle launch(String node) throws Failure {
@@ -315,6 +318,21 @@ final class NodeProcesses {
                     .write(directory);
         } catch (Failure e) {
             progress.accept("cannot record which nodes run: " + e.getMessage());
+        }
+    }
+
+    /** Reads the last line of a log: a node that cannot start logs the reason before it ends. */
+    static String lastLine(Path log) {
+        try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+            long start = Math.max(0, file.length() - LOG_TAIL_BYTES_MAX);
+            byte[] bytes = new byte[(int) (file.length() - start)];
+            file.seek(start);
+            file.readFully(bytes);
+            List<String> lines =
+                    new String(bytes, StandardCharsets.UTF_8).strip().lines().toList();
+            return lines.isEmpty() ? "nothing" : lines.get(lines.size() - 1).strip();
+        } catch (IOException e) {
+            return "nothing (" + e.getMessage() + ")";
         }
     }
 }

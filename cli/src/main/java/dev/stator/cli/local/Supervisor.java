@@ -30,6 +30,10 @@ final class Supervisor {
     /** A node that has not stopped after this time is killed. Nodes end their pending requests in less. */
     static final Duration GRACE = Duration.ofSeconds(15);
 
+    private static final Duration RESTART_PAUSE_MIN = Duration.ofMillis(100);
+    private static final Duration RESTART_PAUSE_MAX = Duration.ofMillis(1_500);
+    private static final Duration EARLY_DEATH = Duration.ofSeconds(10);
+
     private final ScheduledExecutorService timers =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("supervisor"));
     private final NodeLauncher launcher;
@@ -155,8 +159,8 @@ final class Supervisor {
         }
         node.deaths++;
         Duration lived = Duration.ofNanos(System.nanoTime() - node.startedNanos);
-        node.earlyDeaths = RestartPolicy.earlyDeaths(node.earlyDeaths, lived);
-        restartAfter(RestartPolicy.pause(node.earlyDeaths), name, node);
+        node.earlyDeaths = earlyDeaths(node.earlyDeaths, lived);
+        restartAfter(restartPause(node.earlyDeaths), name, node);
         progress.accept(name + " (pid " + process.pid() + ") exited unexpectedly; restarting it");
     }
 
@@ -173,7 +177,7 @@ final class Supervisor {
         } catch (Failure e) {
             progress.accept(name + " cannot be started: " + e.getMessage());
             node.earlyDeaths++;
-            restartAfter(RestartPolicy.pause(node.earlyDeaths), name, node);
+            restartAfter(restartPause(node.earlyDeaths), name, node);
             return;
         }
         report();
@@ -192,5 +196,20 @@ final class Supervisor {
             throw new Failure("there is no node '" + name + "'; there are " + String.join(", ", nodes.keySet()));
         }
         return node;
+    }
+
+    /** Starts the process of a node. The directory and configuration of the node are ready. */
+    interface NodeLauncher {
+        ProcessHandle start(String node) throws Failure;
+    }
+
+    /** Counts the early ends in a row. Each doubles the pause, so that a node that cannot start uses little CPU. */
+    static int earlyDeaths(int before, Duration lived) {
+        return lived.compareTo(EARLY_DEATH) < 0 ? before + 1 : 0;
+    }
+
+    static Duration restartPause(int earlyDeaths) {
+        Duration pause = RESTART_PAUSE_MIN.multipliedBy(1L << Math.min(10, Math.max(0, earlyDeaths - 1)));
+        return pause.compareTo(RESTART_PAUSE_MAX) < 0 ? pause : RESTART_PAUSE_MAX;
     }
 }

@@ -4,7 +4,5 @@
  *
  * <p>Knows nothing of the command line: callers pass values in, and get progress and failures back as single lines.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.local;
-
-import org.jspecify.annotations.NullMarked;

@@ -14,8 +14,8 @@ class RestartPolicyTest {
         int early = 0;
         Duration last = Duration.ZERO;
         for (int deaths = 1; deaths <= 100; deaths++) {
-            early = RestartPolicy.earlyDeaths(early, YOUNG);
-            Duration pause = RestartPolicy.pause(early);
+            early = Supervisor.earlyDeaths(early, YOUNG);
+            Duration pause = Supervisor.restartPause(early);
 
             assertThat(pause).isPositive().isLessThan(Duration.ofSeconds(2)).isGreaterThanOrEqualTo(last);
             last = pause;
@@ -24,8 +24,10 @@ class RestartPolicyTest {
 
     @Test
     void nodeThatRanLongIsRestartedSoon() {
-        int early = RestartPolicy.earlyDeaths(20, OLD);
+        int early = Supervisor.earlyDeaths(20, OLD);
 
-        assertThat(RestartPolicy.pause(early)).isEqualTo(RestartPolicy.pause(1)).isLessThan(RestartPolicy.pause(20));
+        assertThat(Supervisor.restartPause(early))
+                .isEqualTo(Supervisor.restartPause(1))
+                .isLessThan(Supervisor.restartPause(20));
     }
 }

@@ -3,7 +3,5 @@
  * purges tombstones. Read {@link dev.stator.node.antientropy.AntiEntropy} first. Of clients' requests this package
  * knows only how long they take.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.antientropy;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,5 @@
  * dev.stator.node.coordinator.Coordinator} first: it starts an operation for each request, and the operations follow
  * pure decisions. This package knows no HTTP, and not how messages travel.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.coordinator;
-
-import org.jspecify.annotations.NullMarked;

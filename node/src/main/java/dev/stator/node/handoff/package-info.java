@@ -1,5 +1,3 @@
 /** Hinted handoff: a fallback keeps writes for unreachable owners, and delivers them later (PROTOCOL §5). */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.handoff;
-
-import org.jspecify.annotations.NullMarked;

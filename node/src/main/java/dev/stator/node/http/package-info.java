@@ -3,7 +3,5 @@
  * request to a resource. The resources translate requests for the kernel's gateway, and outcomes to answers. They know
  * nothing about replicas or storage.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.http;
-
-import org.jspecify.annotations.NullMarked;

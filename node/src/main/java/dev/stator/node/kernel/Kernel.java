@@ -33,6 +33,7 @@ import dev.stator.ring.RingState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -448,6 +449,19 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
             target.loop().run(task);
         } else {
             target.loop().execute(task);
+        }
+    }
+
+    /** Moves the end of a check from the loop of the client's connection to that of the key's shard. */
+    private record RequesterOnLoop(Requester client, Loop loop) implements Requester {
+        @Override
+        public OptionalLong unseenMillis() {
+            return client.unseenMillis();
+        }
+
+        @Override
+        public void check(Runnable then) {
+            client.check(() -> loop.execute(then));
         }
     }
 }

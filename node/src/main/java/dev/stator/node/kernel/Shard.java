@@ -10,12 +10,15 @@ import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.Handoff;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.link.Links;
+import dev.stator.node.link.LocalShard;
 import dev.stator.node.listing.Listing;
 import dev.stator.node.listing.Stretch;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Fence;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PageRequest;
@@ -25,6 +28,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
+import dev.stator.node.port.Change;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Requester;
@@ -33,13 +37,16 @@ import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.DotVersioning;
 import dev.stator.node.record.MerkleLeaves;
+import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
 import dev.stator.node.record.StampVersioning;
 import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
 import dev.stator.node.replica.Replica;
+import dev.stator.node.transfer.LocalRecords;
 import dev.stator.node.transfer.Transfers;
 import dev.stator.node.version.DotConflictException;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.ring.DiskId;
@@ -448,5 +455,64 @@ public final class Shard {
             ports.telemetry().count(Telemetry.Counter.CORRUPT);
         }
         return isIntact;
+    }
+
+    /** The records of a shard for transfers. They are merged as replicas merge, under the same fence. */
+    private record MovingRecords(int partitions, Records records, Replica replica, AntiEntropy antiEntropy, Calls calls)
+            implements LocalRecords {
+        @Override
+        public void drop(int partition, List<Change> notes, Storage.Progress progress) {
+            records.dropPartition(partition, partitions, notes, progress);
+        }
+
+        @Override
+        public void merge(Fence fence, Key key, KeyState state, Consumer<Boolean> then) {
+            Request.Write write = new Request.Write(calls.unanswered(), fence, key, Message.AGE_MILLIS_MAX, state);
+            replica.copy(write, reply -> then.accept(reply instanceof Reply.Kept));
+        }
+
+        @Override
+        public void sync() {
+            records.sync(Storage.Progress.UNWATCHED);
+        }
+
+        @Override
+        public void repair(Key key) {
+            antiEntropy.repair(key);
+        }
+    }
+
+    /** The parts of a shard, as its links use them. */
+    private record LinkedShard(Records records, HintBook hints, Coordinator coordinator, AntiEntropy antiEntropy)
+            implements LocalShard {
+        @Override
+        public void read(Key key, RecordReader reader) {
+            records.read(key, reader);
+        }
+
+        @Override
+        public void serve(MerkleRequest question, Consumer<Reply> answer) {
+            antiEntropy.serve(question, answer);
+        }
+
+        @Override
+        public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
+            coordinator.arrive(record, timeoutMillis, then);
+        }
+
+        @Override
+        public boolean mayHaveUndeliveredHints(int partition) {
+            return !hints.isCounted() || hints.isAnyCounted(partition);
+        }
+
+        @Override
+        public long recordWrites() {
+            return records.writes();
+        }
+
+        @Override
+        public int usersUnderWay() {
+            return coordinator.underWay();
+        }
     }
 }

@@ -3,7 +3,5 @@
  * first. This package knows no Netty, no RocksDB and no threads, so the same code runs in production and in the
  * simulator.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.kernel;
-
-import org.jspecify.annotations.NullMarked;

@@ -27,25 +27,12 @@ import java.util.function.IntConsumer;
  * </ol>
  *
  * A store or owner that does not answer counts as an objection.
+ *
+ * @param stores all linked ones, and this one
+ * @param ended gets the number of keys that all owners have noted
  */
-final class PurgeRound {
+record PurgeRound(Timers timers, List<Destination> stores, long linkSet, IntConsumer ended) {
     private static final long DELIVERY_MILLIS = 2_000;
-
-    private final Timers timers;
-    private final List<Destination> stores;
-    private final long linkSet;
-    private final IntConsumer ended;
-
-    /**
-     * @param stores all linked ones, and this one
-     * @param ended gets the number of keys that all owners have noted
-     */
-    PurgeRound(Timers timers, List<Destination> stores, long linkSet, IntConsumer ended) {
-        this.timers = timers;
-        this.stores = stores;
-        this.linkSet = linkSet;
-        this.ended = ended;
-    }
 
     /** @param asked runs once the first question is over */
     void start(List<KeySum> keys, Runnable asked) {

@@ -4,7 +4,5 @@
  *
  * <p>This package decides nothing about what is sent or kept: {@link dev.stator.node.link} does, and retries.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.linkwire;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,5 @@
  * steers routing, and never changes the owners of a key. This package knows no keys, and of connections only whether
  * they work.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.membership;
-
-import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,5 @@
  * The messages between nodes and the requests of clients, as closed sets of immutable values; {@code wire} encodes
  * them. A duration is the time left when the message is sent, since the clocks of two nodes are never compared.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,5 @@
  * <p>Each shard has its own {@link dev.stator.node.port.Ports}, which share only the memory limits. All calls and
  * completions of a shard run on its loop.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.port;
-
-import org.jspecify.annotations.NullMarked;

@@ -445,4 +445,46 @@ public final class Records {
             telemetry.warn("a write to disk failed, so this process accepts no more writes; reason=" + reason);
         }
     }
+
+    /**
+     * Tells the storage what a delete or a drop leaves behind on disk, once it is applied and compaction can see it.
+     * Other writes fill the disk too, and so cause compaction by themselves.
+     */
+    private record Deletion(Storage storage, Table table, Key key, long bytes, Storage.Progress next)
+            implements Storage.Progress {
+        /** About what a record takes on disk beside its key and values. */
+        private static final int RECORD_BYTES = 64;
+
+        /** Returns {@code progress} itself if the write deletes nothing. */
+        static Storage.Progress watched(
+                Storage storage,
+                Table table,
+                Key key,
+                @Nullable StoredRecord before,
+                StoredRecord after,
+                Storage.Progress progress) {
+            if (before == null || after.state().valueSize() > 0) {
+                return progress;
+            }
+            long bytes =
+                    before.state().valueSize() + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
+            return bytes == 0 ? progress : new Deletion(storage, table, key, bytes, progress);
+        }
+
+        @Override
+        public void applied() {
+            storage.deleted(table, key, bytes);
+            next.applied();
+        }
+
+        @Override
+        public void durable() {
+            next.durable();
+        }
+
+        @Override
+        public void failed(String reason) {
+            next.failed(reason);
+        }
+    }
 }

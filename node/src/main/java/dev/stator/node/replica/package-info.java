@@ -1,5 +1,3 @@
 /** The owner's side of a get or put: serves coordinators from this node's records. It knows nothing of quorums. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.replica;
-
-import org.jspecify.annotations.NullMarked;

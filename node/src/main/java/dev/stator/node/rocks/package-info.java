@@ -5,7 +5,5 @@
  * <p>Only this package uses RocksDB. It knows nothing about replication or requests: it writes records in groups and
  * reports when they are on disk.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.rocks;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,5 @@
  * the node may serve. {@code GatedNetwork} and {@code PeerGate} hold its messages about data back until its peers have
  * compared what they remember of it.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.rollback;
-
-import org.jspecify.annotations.NullMarked;

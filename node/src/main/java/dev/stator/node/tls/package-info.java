@@ -4,7 +4,5 @@
  *
  * <p>This package knows files and Netty's TLS, and nothing about protocols, stores or rings.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,5 @@
  * does not decide moves; {@link dev.stator.ring.change} does. Its tests are in {@code kernel}, since a move needs whole
  * nodes.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.transfer;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,5 @@
  * and merges them, and a {@code CausalContext} is what a client has seen. All are pure values, which know no clock, no
  * replica and no quorum.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.version;
-
-import org.jspecify.annotations.NullMarked;

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param isClockOff whether this node's clock is too far from the others' to stamp writes (PROTOCOL rule 17)
  */
 public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exceptions, boolean isClockOff) {
+    /** Within a data centre, the order of the ring is worth more than a millisecond. */
+    private static final int NEAR_MILLIS = 5;
+
+    private static final double ALIKE = 1.25;
+
     public ClusterView {
         exceptions = Map.copyOf(exceptions);
     }
@@ -142,7 +147,7 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
                 (!isReachable(diskId) ? outOfReach : isSlow ? slow : order).add(diskId);
             }
         }
-        List<DiskId> all = NearestFirst.order(order, roundTripMillis);
+        List<DiskId> all = nearestFirst(order, roundTripMillis);
         all.addAll(slow);
         all.addAll(outOfReach);
         return all;
@@ -159,5 +164,27 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
             next.put(diskId, standing);
         }
         return new ClusterView(self, ring, next, isClockOff);
+    }
+
+    /**
+     * Puts near nodes before far ones, such as those in other zones and regions. Nodes at about the same distance keep
+     * their order, which spreads the load over them. Pure.
+     */
+    static List<DiskId> nearestFirst(List<DiskId> disks, ToIntFunction<DiskId> roundTripMillis) {
+        List<DiskId> order = new ArrayList<>(disks.size());
+        List<DiskId> rest = disks;
+        while (!rest.isEmpty()) {
+            int nearest = Integer.MAX_VALUE;
+            for (DiskId diskId : rest) {
+                nearest = Math.min(nearest, roundTripMillis.applyAsInt(diskId));
+            }
+            double limit = Math.max(NEAR_MILLIS, ALIKE * nearest);
+            List<DiskId> farther = new ArrayList<>(0);
+            for (DiskId diskId : rest) {
+                (roundTripMillis.applyAsInt(diskId) <= limit ? order : farther).add(diskId);
+            }
+            rest = farther;
+        }
+        return order;
     }
 }

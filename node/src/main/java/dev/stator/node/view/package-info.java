@@ -2,7 +2,5 @@
  * What a node sees of its cluster at one moment, as immutable values: the ring, and which members seem to be alive.
  * Liveness steers routing. It never changes the owners of a key.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.view;
-
-import org.jspecify.annotations.NullMarked;

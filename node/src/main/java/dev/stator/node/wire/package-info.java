@@ -6,7 +6,5 @@
  * nothing about keys, quorums or rings: it drops messages that it cannot deliver in time, and the protocol packages
  * retry.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.wire;
-
-import org.jspecify.annotations.NullMarked;

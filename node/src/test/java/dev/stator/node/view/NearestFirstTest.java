@@ -13,7 +13,7 @@ class NearestFirstTest {
     private static final DiskId C = new DiskId(0, 3);
 
     private static List<DiskId> order(int ofA, int ofB, int ofC) {
-        return NearestFirst.order(List.of(A, B, C), Map.of(A, ofA, B, ofB, C, ofC)::get);
+        return ClusterView.nearestFirst(List.of(A, B, C), Map.of(A, ofA, B, ofB, C, ofC)::get);
     }
 
     @Test

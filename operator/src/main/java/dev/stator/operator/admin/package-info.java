@@ -4,7 +4,5 @@
  * for pods, the command for processes. Calls block, with time limits. A failed call returns an empty answer, or throws
  * an {@link dev.stator.operator.admin.AdminException}.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>YAML becomes JSON as in kubectl ({@link YamlDocuments}), and a list becomes the resources in it;
  *   <li>defaults are filled in, and each field is checked by itself ({@link SchemaChecks}, {@link MetadataChecks});
- *   <li>the rules between fields are checked ({@link RuleChecks}), unless a wrong field makes that impossible.
+ *   <li>the rules between fields are checked, unless a wrong field makes that impossible.
  * </ol>
  *
  * The API server stops at the first unknown field. This class reports all problems at once, in the same order every
@@ -121,7 +121,7 @@ public final class Manifest {
      */
     public static Optional<Refused> refuseChange(KeyValueStore before, KeyValueStore after) {
         Schema schema = Schema.ofKeyValueStore();
-        List<String> problems = RuleChecks.broken(schema, "", JSON.valueToTree(after), JSON.valueToTree(before));
+        List<String> problems = brokenRules(schema, "", JSON.valueToTree(after), JSON.valueToTree(before));
         return problems.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refused(after.getMetadata().getName(), List.of(), problems));
@@ -174,7 +174,7 @@ public final class Manifest {
         List<String> problems = new ArrayList<>(MetadataChecks.of(resource.path("metadata")));
         problems.addAll(fields.problems());
         if (fields.isWellFormed() && resource.path("metadata").has("name")) {
-            problems.addAll(RuleChecks.broken(schema, "", resource, MissingNode.getInstance()));
+            problems.addAll(brokenRules(schema, "", resource, MissingNode.getInstance()));
         }
         if (!unknown.isEmpty() || !problems.isEmpty()) {
             return refused(resource.at("/metadata/name").asText(), unknown, problems);
@@ -203,5 +203,37 @@ public final class Manifest {
         List<String> all = new ArrayList<>(unknown);
         all.addAll(invalid);
         return new Refused(all, String.join("\n", message));
+    }
+
+    /**
+     * Returns the rules that {@code self} or a field in it breaks.
+     *
+     * @param path the place of {@code self}, with a dot before each name; empty for the resource
+     * @param before the previous value, which for an item of a list has the same keys; a missing node for a new one
+     */
+    private static List<String> brokenRules(Schema schema, String path, JsonNode self, JsonNode before) {
+        List<String> problems = new ArrayList<>();
+        for (Schema.Rule rule : schema.rules()) {
+            boolean applies = !before.isMissingNode() || !Rules.isTransition(rule.cel());
+            if (applies && !Rules.of(rule.cel()).test(self, before)) {
+                String field = (path + rule.fieldPath()).substring(1);
+                problems.add(field + (rule.forbids() ? ": Forbidden: " : ": Invalid value: ") + rule.message());
+            }
+        }
+        for (String name : schema.fields()) {
+            if (self.has(name)) {
+                Schema field = schema.field(name).orElseThrow();
+                problems.addAll(brokenRules(field, path + "." + name, self.get(name), before.path(name)));
+            }
+        }
+        for (int i = 0; self.isArray() && i < self.size(); i++) {
+            Optional<JsonNode> key = schema.keyOf(self.get(i));
+            JsonNode old = before.valueStream()
+                    .filter(item -> key.isPresent() && key.equals(schema.keyOf(item)))
+                    .findFirst()
+                    .orElse(MissingNode.getInstance());
+            problems.addAll(brokenRules(schema.items(), path + "[" + i + "]", self.get(i), old));
+        }
+        return problems;
     }
 }

@@ -10,7 +10,5 @@
  * <p>This package knows nothing of clusters, reconciling, nodes or the ring. Its input is YAML, and its output is a
  * checked resource or a list of problems.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.api;
-
-import org.jspecify.annotations.NullMarked;

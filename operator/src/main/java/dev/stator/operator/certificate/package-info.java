@@ -5,7 +5,5 @@
  * <p>This package knows nothing of files, Secrets, Kubernetes or the clock: the caller passes the time and stores the
  * results. Only the keys are random.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.certificate;
-
-import org.jspecify.annotations.NullMarked;

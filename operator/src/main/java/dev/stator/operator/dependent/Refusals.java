@@ -1,8 +1,8 @@
 package dev.stator.operator.dependent;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.api.model.Event;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,12 @@ final class Refusals {
     private Refusals() {}
 
     static Optional<String> of(KubernetesClient client, HasMetadata owner) {
-        return newest(client.v1().events().inNamespace(owner.getMetadata().getNamespace()).withField("involvedObject.uid", owner.getMetadata().getUid()).list().getItems());
+        return newest(client.v1()
+                .events()
+                .inNamespace(owner.getMetadata().getNamespace())
+                .withField("involvedObject.uid", owner.getMetadata().getUid())
+                .list()
+                .getItems());
     }
 
     /** @param events the events of one StatefulSet; a later event of a created pod cancels earlier refusals */

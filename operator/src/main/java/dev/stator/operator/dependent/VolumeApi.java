@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,6 +41,12 @@ public final class VolumeApi {
     private static final String FINALIZER = "stator.dev/volumes";
     private static final String ARGO_CD = "argocd.argoproj.io/sync-options";
     private static final String NEITHER = "Prune=false,Delete=false";
+    private static final Set<String> GROWTH_ERRORS = Set.of("ControllerResizeError", "NodeResizeError");
+
+    /** Annotation of a claim: when the operator asked for a larger size. */
+    private static final String GROWING_SINCE = "stator.dev/growing-since";
+
+    private static final Duration GROWTH_MAX = Duration.ofMinutes(10);
 
     private final KubernetesClient client;
     private final KeyValueStore store;
@@ -69,7 +77,7 @@ public final class VolumeApi {
     /** @param statefulSets UIDs of the store's StatefulSets; a volume that belongs to another one is being deleted */
     public List<Volume> volumes(List<PersistentVolumeClaim> claims, Set<String> statefulSets, Instant now) {
         return claims.stream()
-                .map(claim -> Claims.volume(claim, node(claim), isLeaving(claim, statefulSets), now))
+                .map(claim -> volume(claim, node(claim), isLeaving(claim, statefulSets), now))
                 .toList();
     }
 
@@ -180,10 +188,10 @@ public final class VolumeApi {
      */
     public boolean removeDiskless(List<PersistentVolumeClaim> claims, Map<String, StatefulSet> statefulSets) {
         List<PersistentVolumeClaim> diskless = claims.stream()
-                .filter(Claims::isDiskless)
+                .filter(VolumeApi::isDiskless)
                 .filter(claim -> {
                     @Nullable StatefulSet set = statefulSets.get(PoolSizes.poolOf(node(claim)));
-                    return set == null ? !hasPod(node(claim)) : !Claims.isMadeBy(set, claim);
+                    return set == null ? !hasPod(node(claim)) : !isMadeBy(set, claim);
                 })
                 .toList();
         diskless.forEach(claim -> client.resource(claim).lockResourceVersion().delete());
@@ -192,7 +200,7 @@ public final class VolumeApi {
 
     /** Returns whether two StatefulSets make volumes of the same size. */
     public static boolean areVolumesAlike(StatefulSet one, StatefulSet other) {
-        return one.getSpec().getVolumeClaimTemplates().stream().allMatch(claim -> Claims.isMadeBy(other, claim));
+        return one.getSpec().getVolumeClaimTemplates().stream().allMatch(claim -> isMadeBy(other, claim));
     }
 
     private boolean hasPod(String node) {
@@ -227,7 +235,7 @@ public final class VolumeApi {
                 .edit(claim -> new PersistentVolumeClaimBuilder(claim)
                         .editMetadata()
                         .addToAnnotations(
-                                Claims.GROWING_SINCE,
+                                GROWING_SINCE,
                                 now.truncatedTo(ChronoUnit.SECONDS).toString())
                         .endMetadata()
                         .editSpec()
@@ -236,5 +244,65 @@ public final class VolumeApi {
                         .endResources()
                         .endSpec()
                         .build());
+    }
+
+    private static Volume volume(PersistentVolumeClaim claim, String node, boolean isLeaving, Instant now) {
+        Optional<PersistentVolumeClaimStatus> status = Optional.ofNullable(claim.getStatus());
+        return new Volume(
+                claim.getMetadata().getName(),
+                claim.getMetadata().getUid(),
+                node,
+                StoreApi.entry(claim.getMetadata().getLabels(), Names.CLUSTER_ID),
+                StoreApi.entry(claim.getMetadata().getAnnotations(), Names.SETTINGS),
+                isLeaving,
+                status.filter(known -> "Bound".equals(known.getPhase())).isPresent(),
+                size(claim),
+                bytes(status.map(known -> known.getCapacity())),
+                Optional.ofNullable(claim.getSpec().getStorageClassName())
+                        .filter(storageClass -> !storageClass.isEmpty()), // "" means a volume without a class
+                status.flatMap(VolumeApi::growthError).or(() -> silence(claim, now)));
+    }
+
+    /** Some storage classes say that volumes can grow, but nothing lets them grow or reports an error. */
+    private static Optional<String> silence(PersistentVolumeClaim claim, Instant now) {
+        return StoreApi.entry(claim.getMetadata().getAnnotations(), GROWING_SINCE)
+                .filter(since -> Instant.parse(since).plus(GROWTH_MAX).isBefore(now))
+                .map(since -> "the storage provider has not expanded it since " + since);
+    }
+
+    /** Returns whether a StatefulSet has made the claim, and it never had a disk. */
+    private static boolean isDiskless(PersistentVolumeClaim claim) {
+        boolean isPending =
+                claim.getStatus() != null && "Pending".equals(claim.getStatus().getPhase());
+        return isPending
+                && claim.getMetadata().getDeletionTimestamp() == null
+                && StoreApi.entry(claim.getMetadata().getAnnotations(), Names.SETTINGS)
+                        .isPresent()
+                && claim.getSpec().getVolumeName() == null
+                && claim.getSpec().getDataSource() == null
+                && claim.getSpec().getDataSourceRef() == null;
+    }
+
+    /** Returns whether the StatefulSet makes claims of this size. */
+    private static boolean isMadeBy(StatefulSet set, PersistentVolumeClaim claim) {
+        return set.getSpec().getVolumeClaimTemplates().stream().allMatch(template -> size(template) == size(claim));
+    }
+
+    private static long size(PersistentVolumeClaim claim) {
+        return bytes(Optional.ofNullable(claim.getSpec().getResources()).map(resources -> resources.getRequests()));
+    }
+
+    private static long bytes(Optional<Map<String, Quantity>> amounts) {
+        return amounts.map(all -> all.get("storage"))
+                .map(amount -> Quantity.getAmountInBytes(amount).longValue())
+                .orElse(0L);
+    }
+
+    private static Optional<String> growthError(PersistentVolumeClaimStatus status) {
+        return status.getConditions().stream()
+                .filter(condition ->
+                        GROWTH_ERRORS.contains(condition.getType()) && "True".equals(condition.getStatus()))
+                .map(condition -> condition.getType() + ": " + condition.getMessage())
+                .findFirst();
     }
 }

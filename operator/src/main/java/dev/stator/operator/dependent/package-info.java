@@ -7,7 +7,5 @@
  * control: it checks the object that it has read, and a create never replaces an object. Server-side apply is not used,
  * since it would take over such objects.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.dependent;
-
-import org.jspecify.annotations.NullMarked;

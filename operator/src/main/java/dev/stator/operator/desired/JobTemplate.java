@@ -1,8 +1,5 @@
 package dev.stator.operator.desired;
 
-import io.fabric8.kubernetes.api.model.SecretVolumeSource;
-import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRule;
-import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRuleBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.PodSecurity;
@@ -12,7 +9,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodReadinessGate;
@@ -22,14 +18,13 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretEnvSource;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMount;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpecBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicy;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRule;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRuleBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -180,7 +175,11 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                         .toList())
                 .withContainers(container(arguments, secret))
                 .addToVolumes(PodParts.tmp(TMP), PodParts.secret("ca", address.trusted()))
-                .addAllToVolumes(secret.map(name -> PodParts.secret("s3", new SecretVolumeSource(null, List.of(), true, name))).stream().toList())
+                .addAllToVolumes(
+                        secret
+                                .map(name -> PodParts.secret("s3", new SecretVolumeSource(null, List.of(), true, name)))
+                                .stream()
+                                .toList())
                 .build();
     }
 
@@ -204,8 +203,8 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                 .withResources(pools().resources())
                 .withSecurityContext(PodParts.unprivileged().build())
                 .addToVolumeMounts(PodParts.writable("tmp", "/tmp"), PodParts.readOnly("ca", CA))
-                .addAllToVolumeMounts(
-                        secret.map(name -> PodParts.readOnly("s3", SECRET)).stream().toList())
+                .addAllToVolumeMounts(secret.map(name -> PodParts.readOnly("s3", SECRET)).stream()
+                        .toList())
                 .build();
     }
 }

@@ -1,6 +1,5 @@
 package dev.stator.operator.desired;
 
-import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
@@ -23,6 +22,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
@@ -206,7 +206,8 @@ final class NodePodTemplate {
                 .withStartupProbe(probe("/healthz", 1, START_SECONDS_MAX))
                 .withLivenessProbe(probe("/healthz", 10, 6))
                 .withReadinessProbe(probe("/readyz", 1, 3))
-                .withSecurityContext(PodParts.unprivileged().withRunAsNonRoot(true).build())
+                .withSecurityContext(
+                        PodParts.unprivileged().withRunAsNonRoot(true).build())
                 .withVolumeMounts(
                         PodParts.writable(Names.VOLUME, NodeEnvironment.DATA),
                         PodParts.writable("tmp", "/tmp"),

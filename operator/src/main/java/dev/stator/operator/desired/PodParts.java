@@ -1,5 +1,7 @@
 package dev.stator.operator.desired;
 
+import io.fabric8.kubernetes.api.model.Capabilities;
+import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -9,8 +11,6 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
-import io.fabric8.kubernetes.api.model.Capabilities;
 import java.util.List;
 
 /** Builds the parts that the pods of nodes and of Jobs have in common. */
@@ -18,11 +18,17 @@ final class PodParts {
     private PodParts() {}
 
     static SecurityContextBuilder unprivileged() {
-        return new SecurityContextBuilder().withAllowPrivilegeEscalation(false).withReadOnlyRootFilesystem(true).withCapabilities(new Capabilities(List.of(), List.of("ALL")));
+        return new SecurityContextBuilder()
+                .withAllowPrivilegeEscalation(false)
+                .withReadOnlyRootFilesystem(true)
+                .withCapabilities(new Capabilities(List.of(), List.of("ALL")));
     }
 
     static Volume tmp(Quantity sizeLimit) {
-        return new VolumeBuilder().withName("tmp").withEmptyDir(new EmptyDirVolumeSource(null, sizeLimit)).build();
+        return new VolumeBuilder()
+                .withName("tmp")
+                .withEmptyDir(new EmptyDirVolumeSource(null, sizeLimit))
+                .build();
     }
 
     static Volume secret(String name, SecretVolumeSource source) {

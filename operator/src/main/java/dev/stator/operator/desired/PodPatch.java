@@ -7,9 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.plan.backup.JobRun;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -29,6 +33,20 @@ public final class PodPatch {
 
     private static final Map<String, String> FIXED_IN_JOBS =
             Map.of("command", "the operator sets the command", "args", "the operator sets the arguments");
+    private static final String DIRECTIVE = "$patch";
+
+    /** Lists in a pod's template whose items have a key. */
+    private static final Map<String, String> KEYS = Map.of(
+            "containers", "name",
+            "initContainers", "name",
+            "volumes", "name",
+            "env", "name",
+            "volumeMounts", "mountPath",
+            "volumeDevices", "devicePath",
+            "ports", "containerPort",
+            "imagePullSecrets", "name",
+            "hostAliases", "ip",
+            "topologySpreadConstraints", "topologyKey");
 
     private static final ObjectMapper STRICT = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -52,7 +70,7 @@ public final class PodPatch {
     /** @throws RefusedException if no node could run in such a pod */
     static PodTemplateSpec applied(PodTemplateSpec own, JsonNode patch) {
         JsonNode before = STRICT.valueToTree(own);
-        JsonNode after = StrategicMerge.merged(before, patch);
+        JsonNode after = merged(before, patch);
         PodTemplateSpec patched = read(after);
         requireContainer(NODE, "it runs the Stator node", FIXED, before, after);
         requireNothingReserved(container(before, NODE), container(after, NODE));
@@ -66,7 +84,7 @@ public final class PodPatch {
     /** @throws RefusedException if the command could not run in such a pod */
     static PodTemplateSpec appliedToJob(PodTemplateSpec own, JsonNode patch) {
         JsonNode before = STRICT.valueToTree(own);
-        JsonNode after = StrategicMerge.merged(before, patch);
+        JsonNode after = merged(before, patch);
         PodTemplateSpec patched = read(after);
         requireContainer(JobRun.CONTAINER, "it runs the command", FIXED_IN_JOBS, before, after);
         for (JsonNode container : after.at("/spec/containers")) {
@@ -151,5 +169,44 @@ public final class PodPatch {
             }
         }
         return MissingNode.getInstance();
+    }
+
+    /**
+     * Applies a strategic merge patch to a pod's template, as {@code kubectl patch} does. Objects are merged, and null
+     * removes a field. Lists are merged by the key of their items, or replaced if the items have none. An item with
+     * {@code $patch: delete} is removed. Other directives are not supported.
+     */
+    private static JsonNode merged(JsonNode target, JsonNode patch) {
+        if (!(patch instanceof ObjectNode changes)) {
+            return patch;
+        }
+        ObjectNode merged =
+                target instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+        for (Map.Entry<String, JsonNode> change : changes.properties()) {
+            String field = change.getKey();
+            JsonNode value = change.getValue();
+            if (value.isNull()) {
+                merged.remove(field);
+            } else if (value.isArray() && KEYS.containsKey(field)) {
+                merged.set(field, mergedList(merged.path(field), value, KEYS.get(field)));
+            } else {
+                merged.set(field, merged(merged.path(field), value));
+            }
+        }
+        return merged;
+    }
+
+    /** Merges two lists. Existing items keep their place, and new items follow. */
+    private static ArrayNode mergedList(JsonNode target, JsonNode patch, String key) {
+        Map<JsonNode, JsonNode> items = new LinkedHashMap<>();
+        target.forEach(item -> items.put(item.path(key), item));
+        for (JsonNode item : patch) {
+            if (item.path(DIRECTIVE).asText().equals("delete")) {
+                items.remove(item.path(key));
+            } else {
+                items.put(item.path(key), merged(items.getOrDefault(item.path(key), item), item));
+            }
+        }
+        return JsonNodeFactory.instance.arrayNode().addAll(items.values());
     }
 }

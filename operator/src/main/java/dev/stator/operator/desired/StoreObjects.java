@@ -6,6 +6,9 @@ import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.model.Hold;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
@@ -17,6 +20,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -29,6 +33,7 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,7 +101,7 @@ public final class StoreObjects {
                         .withSpec(set.getSpec())
                         .editSpec()
                         .withReplicas(sizes.getOrDefault(pool, set.getSpec().getReplicas()))
-                        .withTemplate(LeftPool.template(store, set, clusterId, image))
+                        .withTemplate(templateOfLeftPool(store, set, clusterId, image))
                         .endSpec()
                         .build()));
         return all;
@@ -129,7 +134,7 @@ public final class StoreObjects {
         leftPools()
                 .forEach((pool, set) -> hashes.put(
                         pool,
-                        Objects.requireNonNull(LeftPool.template(store, set, clusterId, image)
+                        Objects.requireNonNull(templateOfLeftPool(store, set, clusterId, image)
                                 .getMetadata()
                                 .getAnnotations()
                                 .get(Names.TEMPLATE))));
@@ -304,5 +309,57 @@ public final class StoreObjects {
                 .withController(true)
                 .withBlockOwnerDeletion(true)
                 .build();
+    }
+
+    /**
+     * Returns the template, with its hash, of a pool that the resource does not name. Its nodes hold data until they
+     * have left the ring, so they get new images and common settings. Those of the pool stay as its StatefulSet has
+     * them.
+     */
+    static PodTemplateSpec templateOfLeftPool(KeyValueStore store, StatefulSet live, String clusterId, String image) {
+        PodTemplateSpec now = live.getSpec().getTemplate();
+        Container node = now.getSpec().getContainers().get(0);
+        NodeResources resources = node.getResources() == null
+                ? new NodeResources(Map.of(), Map.of())
+                : new NodeResources(
+                        node.getResources().getLimits(), node.getResources().getRequests());
+        NodeMemory memory = NodeMemory.of(resources, store.getSpec().limits().maxValueBytes());
+        List<EnvVar> environment = new ArrayList<>(NodeEnvironment.of(store, clusterId, memory));
+        node.getEnv().stream()
+                .filter(variable -> !NodeEnvironment.isOwn(variable.getName()))
+                .forEach(environment::add);
+        Map<String, String> annotations =
+                new HashMap<>(Objects.requireNonNullElse(now.getMetadata().getAnnotations(), Map.of()));
+        annotations.putAll(Restarts.of(store, Optional.of(live)));
+        if (image.equals(node.getImage())
+                && said(environment).equals(said(node.getEnv()))
+                && annotations.equals(now.getMetadata().getAnnotations())) {
+            return NodeEnvironment.withRebalance(now, store.getSpec().rebalance());
+        }
+        annotations.remove(Names.TEMPLATE);
+        PodTemplateSpec next = new PodTemplateSpecBuilder(now)
+                .editMetadata()
+                .withAnnotations(new TreeMap<>(annotations))
+                .endMetadata()
+                .editSpec()
+                .setToContainers(
+                        0,
+                        new ContainerBuilder(node)
+                                .withImage(image)
+                                .withEnv(environment)
+                                .build())
+                .endSpec()
+                .build();
+        next.getMetadata().getAnnotations().put(Names.TEMPLATE, Digest.of(next));
+        return NodeEnvironment.withRebalance(next, store.getSpec().rebalance());
+    }
+
+    /** Returns the variables whose change restarts a node. The API server drops empty values. */
+    private static Map<String, String> said(List<EnvVar> variables) {
+        Map<String, String> said = new HashMap<>();
+        variables.stream()
+                .filter(variable -> !NodeEnvironment.isOfRebalance(variable))
+                .forEach(variable -> said.put(variable.getName(), Objects.requireNonNullElse(variable.getValue(), "")));
+        return said;
     }
 }

@@ -8,7 +8,5 @@
  *
  * <p>This package reads nothing from the Kubernetes cluster: the caller passes the current objects.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.desired;
-
-import org.jspecify.annotations.NullMarked;

@@ -6,7 +6,5 @@
  * <p>Like {@link dev.stator.operator.plan}, this package knows neither the Kubernetes API nor sockets nor clocks. No
  * decision about the ring, pods or volumes depends on it.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,7 +3,5 @@
  * this package: which pods stop or are replaced, and which volumes are adopted or grow. No decision here or in a
  * package below knows the Kubernetes API, sockets or clocks: the caller passes the time.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -35,21 +35,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads the state of a store: its StatefulSets, pods, volumes and ring, and the reports of its nodes. */
-final class Observer {
-    private final KeyValueStore store;
-    private final StoreApi api;
-    private final Nodes nodes;
-    private final LastAnswers heard;
-    private final Instant now;
-
-    Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers heard, Instant now) {
-        this.store = store;
-        this.api = api;
-        this.nodes = nodes;
-        this.heard = heard;
-        this.now = now;
-    }
-
+record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers heard, Instant now) {
     /**
      * @param recorded the ring in the ConfigMap
      * @param statefulSets by pool

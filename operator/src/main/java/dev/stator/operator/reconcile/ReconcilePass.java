@@ -1,9 +1,5 @@
 package dev.stator.operator.reconcile;
 
-import static dev.stator.operator.reconcile.NextCheck.AT_ONCE;
-import static dev.stator.operator.reconcile.NextCheck.SOON;
-import static dev.stator.operator.reconcile.NextCheck.STUCK;
-
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.DeletionPolicy;
 import dev.stator.operator.api.KeyValueStore;
@@ -62,6 +58,13 @@ import org.jspecify.annotations.Nullable;
  * status comes last. A step that finds that the others cannot follow ends the pass with {@link EarlyEnd}.
  */
 final class ReconcilePass {
+    private static final Duration AT_ONCE = Duration.ofMillis(100);
+    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration STUCK = Duration.ofSeconds(30);
+    private static final Duration WORKING = Duration.ofSeconds(10);
+    private static final Duration AT_REST =
+            Duration.ofMinutes(1); // hints and comparisons of nodes are no events of Kubernetes
+
     /**
      * What all passes of an operator share.
      *
@@ -386,7 +389,7 @@ final class ReconcilePass {
         if (store.getSpec().stopped()) {
             shared.heard().forget(seen.clusterId()); // otherwise all nodes count as silent when they start again
         }
-        return plan.refused().isPresent() ? STUCK : hasActed ? AT_ONCE : NextCheck.of(store, plan, status);
+        return plan.refused().isPresent() ? STUCK : hasActed ? AT_ONCE : nextCheck(store, plan, status);
     }
 
     /** Writes into the status why the operator changes nothing. */
@@ -429,5 +432,24 @@ final class ReconcilePass {
         EarlyEnd(Duration next) {
             this.next = next;
         }
+    }
+
+    /** Returns the time until the next check, after a pass that has changed nothing. */
+    private static Duration nextCheck(KeyValueStore store, StorePlan plan, KeyValueStoreStatus status) {
+        if (plan.ring() instanceof RingDecision.Wait wait) {
+            return wait.hold().isWarning() ? STUCK : SOON;
+        }
+        if (plan.ring() instanceof RingDecision.Send) {
+            return SOON;
+        }
+        if (plan.ring() instanceof RingDecision.Changing changing) {
+            boolean isMoving = changing.progress().replicas().moving() > 0;
+            boolean needsPerson =
+                    plan.ring().stuck().isPresent() || changing.progress().isUnapproved();
+            return isMoving || !needsPerson ? SOON : WORKING;
+        }
+        boolean isSettled =
+                StatusReport.areCopiesSettled(status) || store.getSpec().stopped();
+        return plan.isAtRest() && isSettled ? AT_REST : WORKING;
     }
 }

@@ -15,19 +15,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the volumes of a deleted store if the resource says so at its end. A finalizer keeps a resource with {@code
  * deletionPolicy: Delete} until then. Without an operator the resource stays, and so do the volumes.
+ *
+ * @param store a resource that is being deleted
  */
-final class StoreDeletion {
+record StoreDeletion(KeyValueStore store, StoreApi api) {
     private static final Logger log = LoggerFactory.getLogger(StoreDeletion.class);
     private static final String ORPHAN = "orphan";
-
-    private final KeyValueStore store;
-    private final StoreApi api;
-
-    /** @param store a resource that is being deleted */
-    StoreDeletion(KeyValueStore store, StoreApi api) {
-        this.store = store;
-        this.api = api;
-    }
 
     void finish() {
         if (!api.volumes().isHeld()) {

@@ -3,7 +3,5 @@
  * plan}, applies objects, takes at most one disruptive step and writes the status. A pass may run twice, or die between
  * any two lines. It never waits, but returns when it should run again.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.reconcile;
-
-import org.jspecify.annotations.NullMarked;

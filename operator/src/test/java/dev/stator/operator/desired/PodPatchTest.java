@@ -101,8 +101,9 @@ class PodPatchTest {
         StatefulSet left = objects(patch, Platform.DEFAULT, Map.of())
                 .statefulSet(store(patch).getSpec().nodePools().get(0), 3);
 
-        List<Container> containers =
-                LeftPool.template(store("{}"), left, "uid", "node:2").getSpec().getContainers();
+        List<Container> containers = StoreObjects.templateOfLeftPool(store("{}"), left, "uid", "node:2")
+                .getSpec()
+                .getContainers();
 
         assertThat(containers).extracting(Container::getImage).containsExactly("node:2", "l");
         assertThat(containers.get(0).getEnv()).extracting(EnvVar::getName).contains("A", "STATOR_DATA");

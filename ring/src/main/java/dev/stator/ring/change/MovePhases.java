@@ -20,17 +20,7 @@ import java.util.Optional;
  * JOINT_BACK → STABLE(O)    as from READ_NEW, with the sets exchanged
  * </pre>
  */
-final class MovePhases {
-    private final MoveReadiness readiness;
-    private final Limits limits;
-    private final Obstacles obstacles;
-
-    MovePhases(MoveReadiness readiness, Limits limits, Obstacles obstacles) {
-        this.readiness = readiness;
-        this.limits = limits;
-        this.obstacles = obstacles;
-    }
-
+record MovePhases(MoveReadiness readiness, Limits limits, Obstacles obstacles) {
     /** Returns the next placement of a partition, or the same one if the move must wait. */
     Placement next(int partition, Placement now) {
         if (now.move().isEmpty()) {

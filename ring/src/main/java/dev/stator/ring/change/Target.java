@@ -36,8 +36,4 @@ public record Target(List<Node> nodes, Set<DiskId> lost, Set<DiskId> forced) {
         lost = Set.copyOf(lost);
         forced = Set.copyOf(forced);
     }
-
-    public static Target of(List<Node> nodes) {
-        return new Target(nodes, Set.of(), Set.of());
-    }
 }

@@ -37,7 +37,5 @@
  *
  * <p>This package knows nothing of time, of how reports are fetched, or of how a ring is recorded and published.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.ring.change;
-
-import org.jspecify.annotations.NullMarked;

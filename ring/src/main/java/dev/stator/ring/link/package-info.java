@@ -7,7 +7,5 @@
  * no JSON library: each module brings its own. Releases read each other's fields, so a field is never renamed, and a
  * new one is optional.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.ring.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -42,7 +42,7 @@ final class DirectAssignment {
     static int out(Draft draft) {
         DirectAssignment deal = new DirectAssignment(draft);
         int dealt = 0;
-        int[] order = HashedChoice.permutation(draft.partitions());
+        int[] order = permutation(draft.partitions());
         List<Integer> row = new ArrayList<>();
         for (int partition : order) {
             row.clear();
@@ -107,7 +107,7 @@ final class DirectAssignment {
         Turn(int number, int needed) {
             this.number = number;
             this.needed = needed;
-            this.due = HashedChoice.fraction(number, 0) / needed;
+            this.due = fraction(number, 0) / needed;
         }
 
         boolean isOpen() {
@@ -116,7 +116,7 @@ final class DirectAssignment {
 
         void serve() {
             served++;
-            due = (served + HashedChoice.fraction(number, served)) / needed;
+            due = (served + fraction(number, served)) / needed;
         }
 
         @Override
@@ -124,5 +124,29 @@ final class DirectAssignment {
             int byDue = Double.compare(due, other.due);
             return byDue != 0 ? byDue : Integer.compare(number, other.number);
         }
+    }
+
+    /** Returns a number from 0 to below 1. Hashes replace random numbers, so equal requests give equal plans. */
+    private static double fraction(int number, int time) {
+        return (mix((long) number << 32 | time & 0xffff_ffffL) >>> 11) * 0x1p-53;
+    }
+
+    /** Returns the numbers below {@code count} in an order without a pattern. */
+    private static int[] permutation(int count) {
+        int[] order = new int[count];
+        for (int i = 0; i < count; i++) { // Fisher and Yates, from the inside out
+            int other = (int) Long.remainderUnsigned(mix(~i), i + 1L);
+            order[i] = order[other];
+            order[other] = i;
+        }
+        return order;
+    }
+
+    /** SplitMix64's finisher. */
+    private static long mix(long number) {
+        long z = number + 0x9e3779b97f4a7c15L;
+        z = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;
+        z = (z ^ z >>> 27) * 0x94d049bb133111ebL;
+        return z ^ z >>> 31;
     }
 }

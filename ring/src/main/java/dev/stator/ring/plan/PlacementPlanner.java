@@ -6,6 +6,7 @@ import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ import java.util.List;
  * <ol>
  *   <li>{@link ZoneLimits}: how many owners of a partition each zone may and must have. A host has one at most.
  *   <li>{@link Quotas}: how many replicas each node should hold, by weight under those limits. Exact fractions.
- *   <li>{@link KeptOwners}: all replicas stay where the spread allows it.
+ *   <li>{@link #keepOwners}: all replicas stay where the spread allows it.
  *   <li>{@link Rounding}: quotas become whole numbers, in favour of nodes that hold that many replicas already.
  *   <li>{@link RepairPaths}, as far as they cost no move: replicas are rearranged until no more of them can stay.
  *   <li>{@link DirectAssignment}: vacant slots and surplus replicas go directly to nodes below their quota.
@@ -37,7 +38,7 @@ public final class PlacementPlanner {
         Draft draft =
                 new Draft(cluster, spread, quotas, request.factor(), request.partitions(), present(request, cluster));
 
-        KeptOwners.into(draft, quotas);
+        keepOwners(draft, quotas);
         draft.roundQuotas();
         RepairPaths.repairWithoutMoves(draft);
         int lowerBound = DirectAssignment.out(draft);
@@ -93,5 +94,44 @@ public final class PlacementPlanner {
                     cluster.diskId(node), quotas.of(node).value(), draft.load(node), firstTargets[node], firsts[node]));
         }
         return new Plan(draft.factor(), table, shares, draft.moves(), lowerBound, zoneViolations, nodeViolations);
+    }
+
+    /**
+     * Copies the present table into an empty draft, as far as the spread allows. Owners that are gone, and surplus
+     * owners in a zone, leave vacant slots. Of the owners in such a zone, the nodes furthest above their quota go
+     * first, since they must give replicas away in any case.
+     */
+    private static void keepOwners(Draft draft, Quotas quotas) {
+        int[] claims = claims(draft);
+        List<Integer> row = new ArrayList<>();
+        for (int partition = 0; partition < draft.partitions(); partition++) {
+            row.clear();
+            int first = draft.firstSlot(partition);
+            for (int slot = first; slot < first + draft.factor(); slot++) {
+                if (draft.present(slot) >= 0) {
+                    row.add(slot);
+                }
+            }
+            row.sort(Comparator.comparingDouble(slot ->
+                    claims[draft.present(slot)] - quotas.of(draft.present(slot)).value()));
+            for (int slot : row) {
+                int node = draft.present(slot);
+                if (draft.admits(slot, node)) {
+                    draft.replace(slot, node);
+                } else {
+                    claims[node]--;
+                }
+            }
+        }
+    }
+
+    private static int[] claims(Draft draft) {
+        int[] claims = new int[draft.cluster().size()];
+        for (int slot = 0; slot < draft.slots(); slot++) {
+            if (draft.present(slot) >= 0) {
+                claims[draft.present(slot)]++;
+            }
+        }
+        return claims;
     }
 }

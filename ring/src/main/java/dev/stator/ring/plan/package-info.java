@@ -9,10 +9,10 @@
  *       fewer than N hosts.
  *   <li>Every node holds its quota, rounded down or up. The quota is its weighted share, as far as (a) allows it:
  *       {@link dev.stator.ring.plan.Quotas}, {@link dev.stator.ring.plan.Rounding}.
- *   <li>No plan that keeps (a) and (b) moves fewer replicas: {@link dev.stator.ring.plan.KeptOwners}, {@link
+ *   <li>No plan that keeps (a) and (b) moves fewer replicas: {@link dev.stator.ring.plan.PlacementPlanner}, {@link
  *       dev.stator.ring.plan.DirectAssignment}, {@link dev.stator.ring.plan.RepairPaths}.
  *   <li>Nodes coordinate requests in proportion to their weights: {@link dev.stator.ring.plan.FirstOwners}.
- *   <li>Equal requests give equal plans: {@link dev.stator.ring.plan.HashedChoice} replaces random numbers.
+ *   <li>Equal requests give equal plans: hashes replace random numbers.
  * </ol>
  *
  * <p>Planning is a flow of N·Q replicas:
@@ -33,7 +33,5 @@
  *
  * <p>This package knows nothing of time, or of how a running store gets to a planned table.
  */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.ring.plan;
-
-import org.jspecify.annotations.NullMarked;

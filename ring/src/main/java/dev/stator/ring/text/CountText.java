@@ -18,7 +18,7 @@ public final class CountText {
 
     /** Returns, for example, "512 bytes", "3.0 GiB" or "120 GiB". */
     public static String bytes(long bytes) {
-        return scaled(bytes, 0, 100);
+        return scaled((double) bytes, 0, 100);
     }
 
     /** Returns, for example, "0.5 KiB" or "120.0 GiB". */

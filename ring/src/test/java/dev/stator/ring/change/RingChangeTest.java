@@ -160,7 +160,7 @@ class RingChangeTest {
         names.forEach(name -> nodes.add(new Target.Node(name, 100, Optional.empty())));
         nodes.add(new Target.Node("z", 100, Optional.empty()));
 
-        RingChange.Hold next = hold(ring, Target.of(nodes));
+        RingChange.Hold next = hold(ring, new Target(nodes, Set.of(), Set.of()));
 
         assertThat(next.progress().left()).isEqualTo(48);
     }
@@ -248,7 +248,8 @@ class RingChangeTest {
         List<Target.Node> nodes = new ArrayList<>(wanted("1", "2", "y").nodes());
         nodes.add(new Target.Node("z", 1, Optional.empty()));
 
-        RingChange.Publish next = publish(ring(Placement.Phase.STABLE, Set.of()), Target.of(nodes));
+        RingChange.Publish next =
+                publish(ring(Placement.Phase.STABLE, Set.of()), new Target(nodes, Set.of(), Set.of()));
 
         assertThat(next.ring().placement(0).move()).contains(new Placement.Move(id("x"), id("y")));
         assertThat(next.obstacles())
@@ -412,7 +413,7 @@ class RingChangeTest {
                     .filter(known -> !removed.contains(id(name)));
             nodes.add(new Target.Node(name, 100, disk));
         }
-        return Target.of(nodes);
+        return new Target(nodes, Set.of(), Set.of());
     }
 
     /** Nodes 1, 2 and y, one of them on this disk. */
@@ -421,7 +422,7 @@ class RingChangeTest {
         nodes.replaceAll(node -> node.name().equals(name)
                 ? new Target.Node(name, 100, Optional.of(new Target.Disk(diskId, "z" + name, endpoint(name))))
                 : node);
-        return Target.of(nodes);
+        return new Target(nodes, Set.of(), Set.of());
     }
 
     private static Endpoint endpoint(String name) {

@@ -1,16 +1,28 @@
 package dev.stator.cli.command.bulk;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.cli.backup.Backup;
 import dev.stator.cli.backup.BackupNames;
 import dev.stator.cli.backup.Catalog;
 import dev.stator.cli.backup.Destination;
+import dev.stator.cli.backup.Destinations;
+import dev.stator.cli.backup.Encryption;
+import dev.stator.cli.backup.Header;
 import dev.stator.cli.backup.Share;
 import dev.stator.cli.backup.Source;
+import dev.stator.cli.backup.Summary;
 import dev.stator.cli.command.StoreOption;
 import dev.stator.cli.command.Subcommand;
+import dev.stator.cli.command.Table;
+import dev.stator.cli.command.Terminal;
 import dev.stator.cli.command.UsageException;
+import dev.stator.cli.data.PrintableText;
 import dev.stator.client.StatorClient;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +51,8 @@ import picocli.CommandLine.Option;
             "  stator backup --to s3://backups/cart --list"
         })
 public final class BackupCommand extends Subcommand {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     @Option(
             names = "--to",
             required = true,
@@ -95,7 +109,7 @@ public final class BackupCommand extends Subcommand {
         JobMessages messages = new JobMessages(terminal());
         try (Destination destination = lists ? destination(place) : encryption.destinationToWrite(place)) {
             if (lists) {
-                BackupList.print(new Catalog(destination, messages).all(), destination.shown(""), json, terminal());
+                printList(new Catalog(destination, messages).all(), destination.shown(""), json, terminal());
                 return 0;
             }
             try (StatorClient client = store.patientClient()) {
@@ -149,6 +163,95 @@ public final class BackupCommand extends Subcommand {
             return Destination.of(place);
         } catch (IllegalArgumentException e) {
             throw UsageException.because(e);
+        }
+    }
+
+    /** Prints the backups of a place, as a table or as JSON Lines. */
+    private static void printList(List<Summary> backups, String place, boolean asJson, Terminal terminal) {
+        if (backups.isEmpty()) {
+            terminal.warn("there is no backup in " + place);
+        } else if (asJson) {
+            backups.forEach(backup ->
+                    terminal.out().println(PrintableText.json(json(backup).toString())));
+        } else {
+            Table table = new Table("NAME", "STORE", "CLUSTER-ID", "BEGAN", "KEYS", "SIZE", "STATE");
+            for (Summary backup : backups) {
+                table.row(
+                        PrintableText.all(backup.name()),
+                        PrintableText.all(backup.header().map(Header::store).orElse("-")),
+                        PrintableText.all(backup.header()
+                                .map(header -> header.clusterId().split("-", 2)[0])
+                                .orElse("-")),
+                        backup.header()
+                                .map(header -> CountText.time(header.began()))
+                                .orElse("-"),
+                        backup.contents()
+                                .map(all -> String.format(Locale.ROOT, "%,d", all.keys()))
+                                .orElse("-"),
+                        backup.contents()
+                                .map(all -> CountText.bytesWithDecimal(all.bytes()))
+                                .orElse("-"),
+                        state(backup) + remark(backup));
+            }
+            table.print(terminal.out());
+        }
+    }
+
+    private static ObjectNode json(Summary backup) {
+        ObjectNode line = JSON.createObjectNode().put("name", backup.name()).put("state", state(backup));
+        backup.header().ifPresent(header -> line.put("store", header.store())
+                .put("clusterId", header.clusterId())
+                .put("owner", header.owner())
+                .put("began", header.began().toString()));
+        backup.contents().ifPresent(all -> line.put("ended", all.ended().toString())
+                .put("keys", all.keys())
+                .put("bytes", all.bytes())
+                .put("parts", all.parts()));
+        backup.problem().ifPresent(fault -> line.put("damage", fault));
+        backup.warnings().forEach(reason -> line.withArray("warnings").add(reason));
+        return line;
+    }
+
+    private static String remark(Summary backup) {
+        return backup.problem()
+                .map(fault -> ": " + PrintableText.all(fault))
+                .or(() -> backup.warnings().stream().findFirst().map(reason -> ", but may lack writes: " + reason))
+                .orElse("");
+    }
+
+    private static String state(Summary backup) {
+        return backup.state().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The options for server-side encryption, with the names that the AWS command gives them. */
+    static final class EncryptionOption {
+        @Option(
+                names = "--sse",
+                arity = "0..1",
+                fallbackValue = "AES256",
+                paramLabel = "KIND",
+                description = "Let S3 encrypt the backup, with AES256 or aws:kms (default: AWS_S3_SSE, or as the bucket"
+                        + " does).")
+        private @Nullable String algorithm;
+
+        @Option(
+                names = "--sse-kms-key-id",
+                paramLabel = "KEY",
+                description = "The ID, ARN or alias of the key for aws:kms (default: AWS_S3_SSE_KMS_KEY_ID).")
+        private @Nullable String keyId;
+
+        Destination destinationToWrite(String place) throws IOException, UsageException {
+            if (algorithm != null && algorithm.isBlank()) {
+                throw new UsageException("--sse is empty");
+            } else if (keyId != null && keyId.isBlank()) {
+                throw new UsageException("--sse-kms-key-id is empty");
+            }
+            try {
+                return Destinations.toWrite(
+                        place, new Encryption(Optional.ofNullable(algorithm), Optional.ofNullable(keyId)));
+            } catch (IllegalArgumentException e) {
+                throw UsageException.because(e);
+            }
         }
     }
 }

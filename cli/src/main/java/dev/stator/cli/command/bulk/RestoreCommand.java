@@ -7,6 +7,7 @@ import dev.stator.cli.backup.LinkCheck;
 import dev.stator.cli.backup.Restore;
 import dev.stator.cli.backup.Share;
 import dev.stator.cli.backup.Target;
+import dev.stator.cli.command.CurrentProcess;
 import dev.stator.cli.command.StoreOption;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.UsageException;
@@ -20,16 +21,22 @@ import dev.stator.client.StatorClient;
 import dev.stator.ring.text.CountText;
 import dev.stator.ring.text.Times;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code stator restore}. */
@@ -185,7 +192,7 @@ public final class RestoreCommand extends Subcommand {
         List<String> first = BackupNames.isValid(folder)
                 ? List.of("--from", destination.shown(""), "--name", folder)
                 : List.of("--from", destination.shown(folder));
-        return RepeatedCommand.of(own.commandLine().getParseResult(), first, Set.of("--from", "--name", "--before"));
+        return repeated(own.commandLine().getParseResult(), first, Set.of("--from", "--name", "--before"));
     }
 
     private void write(Restore restore, StatorClient client, Target target, JobMessages messages)
@@ -220,5 +227,45 @@ public final class RestoreCommand extends Subcommand {
     private static Target afterASecond(StatorClient client) throws IOException, InterruptedException {
         Thread.sleep(1_000);
         return Target.of(client);
+    }
+
+    /**
+     * Writes the running command as a line that a user can paste into a shell.
+     *
+     * @param first the words that follow the name of the command
+     * @param omitted the names of options that are left out
+     */
+    private static String repeated(ParseResult parsed, List<String> first, Set<String> omitted) {
+        List<String> words = new ArrayList<>(
+                List.of(CurrentProcess.command(), parsed.commandSpec().name()));
+        words.addAll(first);
+        for (OptionSpec option : new LinkedHashSet<>(parsed.matchedOptions())) {
+            String name = option.longestName();
+            if (omitted.contains(name)) {
+                continue;
+            } else if (option.arity().max() == 0) {
+                words.add(Boolean.FALSE.equals(option.getValue()) ? name + "=false" : name);
+                continue;
+            }
+            for (String value : option.originalStringValues()) {
+                String shown = name.equals("--endpoint") ? value.replaceFirst("[^/]*@", "") : value; // no password
+                words.addAll(shown.startsWith("-") ? List.of(name + "=" + shown) : List.of(name, shown));
+            }
+        }
+        return words.stream().map(RestoreCommand::quoted).collect(Collectors.joining(" "));
+    }
+
+    static String quoted(String word) {
+        if (word.matches("[A-Za-z0-9_./:@%+,-][A-Za-z0-9_./:@%+,=-]*")) {
+            return word;
+        } else if (PrintableText.all(word).equals(word) && !word.contains("stator ")) { // messages rewrite 'stator ...'
+            return "'" + word.replace("'", "'\\''") + "'";
+        }
+        StringBuilder escaped = new StringBuilder("$'");
+        for (byte each : word.getBytes(StandardCharsets.UTF_8)) {
+            escaped.append(
+                    each > 0 && Character.isLetterOrDigit(each) ? Character.toString(each) : "\\x%02x".formatted(each));
+        }
+        return escaped + "'";
     }
 }

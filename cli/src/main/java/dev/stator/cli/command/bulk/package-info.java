@@ -1,5 +1,3 @@
 /** The subcommands that copy many keys: import, export, backup and restore. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.command.bulk;
-
-import org.jspecify.annotations.NullMarked;

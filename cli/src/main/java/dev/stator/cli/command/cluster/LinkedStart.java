@@ -1,6 +1,5 @@
 package dev.stator.cli.command.cluster;
 
-import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.CurrentProcess;
 import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.UsageException;
@@ -10,6 +9,7 @@ import dev.stator.cli.local.Failure;
 import dev.stator.cli.local.LocalCluster;
 import dev.stator.cli.local.LocalCommands;
 import dev.stator.cli.local.LocalLinks;
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.operator.api.Manifest;
 import dev.stator.ring.link.LinkReport;
 import java.io.PrintStream;

@@ -1,11 +1,11 @@
 package dev.stator.cli.command.cluster;
 
-import dev.stator.cli.local.ManifestFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.command.Terminal;
 import dev.stator.cli.command.TextFile;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
 import java.nio.file.Path;
@@ -47,7 +47,8 @@ final class ManifestOption {
         String yaml = TextFile.read(file, terminal.in());
         ObjectMapper json = new ObjectMapper();
         JsonNode spec = json.valueToTree(ofRunning(yaml).getSpec());
-        JsonNode defaults = json.valueToTree(ManifestFile.parse(Manifest.exampleYaml()).getSpec());
+        JsonNode defaults =
+                json.valueToTree(ManifestFile.parse(Manifest.exampleYaml()).getSpec());
         List<String> ignored = new ArrayList<>(differing("spec.", IGNORED, spec, defaults));
         JsonNode pools = spec.path("nodePools");
         for (int i = 0; i < pools.size(); i++) {

@@ -1,10 +1,10 @@
 package dev.stator.cli.command.cluster;
 
-import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.TextFile;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.LocalCluster;
+import dev.stator.cli.local.ManifestFile;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package dev.stator.cli.command.cluster;
 
-import dev.stator.cli.local.ManifestFile;
 import dev.stator.cli.command.CurrentProcess;
 import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.Subcommand;
@@ -11,6 +10,7 @@ import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
 import dev.stator.cli.local.LocalCluster;
 import dev.stator.cli.local.LocalCommands;
+import dev.stator.cli.local.ManifestFile;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
 import java.nio.file.Path;
@@ -79,8 +79,7 @@ public final class UpCommand extends Subcommand {
         ClusterDirectory directory;
         if (file == null) {
             String bundled = Manifest.exampleYaml();
-            directory =
-                    data.presentOr(ManifestFile.parse(bundled).getMetadata().getName());
+            directory = data.presentOr(ManifestFile.parse(bundled).getMetadata().getName());
             yaml = LocalCommands.manifest(directory).orElse(bundled);
             store = ManifestFile.parse(yaml);
         } else {

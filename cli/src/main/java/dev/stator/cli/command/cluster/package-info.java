@@ -1,5 +1,3 @@
 /** The subcommands that start, show, change and stop a local cluster. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.command.cluster;
-
-import org.jspecify.annotations.NullMarked;

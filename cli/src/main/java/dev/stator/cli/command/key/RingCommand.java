@@ -10,10 +10,15 @@ import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Stack;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** {@code stator ring}. */
 @Command(
@@ -109,5 +114,16 @@ public final class RingCommand extends Subcommand {
             owners.row(Integer.toString(partition++), String.join(" ", names));
         }
         owners.print(terminal().out());
+    }
+
+    /** Takes the next word as the value of an option, even where it begins with a dash: picocli refuses such a key. */
+    static final class AnyWord implements IParameterConsumer {
+        @Override
+        public void consumeParameters(Stack<String> words, ArgSpec option, CommandSpec command) {
+            if (words.isEmpty()) {
+                throw new ParameterException(command.commandLine(), "--locate needs a " + option.paramLabel());
+            }
+            option.setValue(words.pop());
+        }
     }
 }

@@ -1,5 +1,3 @@
 /** The subcommands that read, write, list and locate keys in any store. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.cli.command.key;
-
-import org.jspecify.annotations.NullMarked;

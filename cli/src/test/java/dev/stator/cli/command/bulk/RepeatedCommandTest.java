@@ -12,7 +12,7 @@ class RepeatedCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "it's", "$(id) `id` *", "~", "caf\u00e9\n\u001b[2J", "stator x", "a\\n;b"})
     void shellReadsAWordAsTheUserGaveIt(String word) throws Exception {
-        String line = CurrentProcess.withCommand("printf %s " + RepeatedCommand.quoted(word));
+        String line = CurrentProcess.withCommand("printf %s " + RestoreCommand.quoted(word));
 
         Process shell = new ProcessBuilder("bash").start();
         try (OutputStream script = shell.getOutputStream()) {

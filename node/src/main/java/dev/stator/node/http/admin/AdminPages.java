@@ -42,23 +42,10 @@ import org.slf4j.LoggerFactory;
  * The pages of the admin port (docs/API.md): {@code /healthz}, {@code /readyz}, {@code /metrics}, {@code /status} and a
  * console.
  */
-final class AdminPages implements Resources {
+record AdminPages(
+        Supplier<NodeStatus> status, CollectorRegistry registry, Path data, String version, ConsolePages console)
+        implements Resources {
     private static final Logger log = LoggerFactory.getLogger(AdminPages.class);
-
-    private final Supplier<NodeStatus> status;
-    private final CollectorRegistry registry;
-    private final Path data;
-    private final String version;
-    private final ConsolePages console;
-
-    AdminPages(
-            Supplier<NodeStatus> status, CollectorRegistry registry, Path data, String version, ConsolePages console) {
-        this.status = status;
-        this.registry = registry;
-        this.data = data;
-        this.version = version;
-        this.console = console;
-    }
 
     @Override
     public void handle(Incoming request, Consumer<Answer> then) {

@@ -10,7 +10,10 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
+import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
+import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,7 +149,7 @@ public final class BatchRun {
             return;
         }
         ClientWrite write = operation.write().get();
-        Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, BatchResult.of(answer)));
+        Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, resultOf(answer)));
         if (write.bytes().length > context.maxValueBytes()) {
             written.accept(Problem.of(
                             413,
@@ -163,7 +166,7 @@ public final class BatchRun {
 
     /** Takes room for the versions of a get, in the answer and in the node's budget. */
     private void readEnded(Deque<BatchOperation> ofKey, ReadOutcome outcome, Answer answer) {
-        JsonText result = BatchResult.ofRead(
+        JsonText result = resultOfRead(
                 answer,
                 outcome instanceof ReadOutcome.Answer found ? found.state().values() : List.of());
         long bytes = versionBytes + result.length();
@@ -180,7 +183,7 @@ public final class BatchRun {
         } else {
             Answer shed = Problem.overloaded("the node is shedding load: too many response bytes are in flight")
                     .answer();
-            ended(ofKey, shed, BatchResult.of(shed));
+            ended(ofKey, shed, resultOf(shed));
         }
     }
 
@@ -217,7 +220,7 @@ public final class BatchRun {
 
     private JsonText notRun(String reason) {
         context.budgets().telemetry().count(Telemetry.Counter.BATCH_OPERATION_NOT_RUN);
-        return BatchResult.of(Problem.of(503, "not-run", "the operation was not run, send it again: " + reason)
+        return resultOf(Problem.of(503, "not-run", "the operation was not run, send it again: " + reason)
                 .ofWrite()
                 .answer());
     }
@@ -245,6 +248,51 @@ public final class BatchRun {
             if (!isAnswered) {
                 answer(failure);
             }
+        }
+    }
+
+    /** The result of a get, which shows {@code versions} if the answer has a value. */
+    private static JsonText resultOfRead(Answer answer, List<Version> versions) {
+        JsonText json = beginResult(answer);
+        if (answer.status() == 200 || answer.status() == 300) {
+            json.versions(versions, true);
+        }
+        return json.raw('}');
+    }
+
+    /** The result of a write, or of an operation that was not run. */
+    @SuppressWarnings("JavaUtilDate") // Netty's parser returns one
+    private static JsonText resultOf(Answer answer) {
+        JsonText json = beginResult(answer);
+        answer.header(Headers.EXPIRES)
+                .map(date -> DateFormatter.parseHttpDate(date).toInstant().toString())
+                .ifPresent(time -> field(json, "expires", time));
+        return json.raw('}');
+    }
+
+    private static JsonText beginResult(Answer answer) {
+        JsonText json = new JsonText().raw("{\"status\":").raw(answer.status());
+        answer.header(Headers.CONTEXT).ifPresent(context -> field(json, "context", context));
+        answer.header(HttpHeaderNames.ETAG).ifPresent(tag -> field(json, "etag", tag));
+        answer.header(Headers.SIBLINGS)
+                .ifPresent(count -> json.raw(",\"siblings\":").raw(count));
+        answer.header(Headers.WRITE).ifPresent(copies -> field(json, "write", copies));
+        answer.problem().ifPresent(problem -> {
+            field(json, "type", problem.typeUri());
+            field(json, "title", problem.title());
+            field(json, "detail", BatchField.translated(problem.detail()));
+            problem.fields().forEach((name, value) -> field(json, name, value));
+        });
+        return json;
+    }
+
+    /** @param value a string, a number or a boolean */
+    private static void field(JsonText json, String name, Object value) {
+        json.raw(",\"").raw(name).raw("\":");
+        if (value instanceof String text) {
+            json.quoted(text);
+        } else {
+            json.raw(value);
         }
     }
 }

@@ -1,5 +1,3 @@
 /** {@code /v1/batch}: runs each operation of a batch through the code for a single request. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.http.batch;
-
-import org.jspecify.annotations.NullMarked;

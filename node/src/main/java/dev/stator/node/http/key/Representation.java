@@ -4,6 +4,7 @@ import dev.stator.node.http.message.Accept;
 import dev.stator.node.http.message.Answer;
 import dev.stator.node.http.message.Body;
 import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Json;
 import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.http.message.Target;
@@ -15,9 +16,14 @@ import dev.stator.node.version.Version;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The answer to a get (docs/API.md): one version as raw bytes, several as JSON or multipart, none as a 404. */
@@ -132,9 +138,9 @@ final class Representation {
         if (multipart > json) {
             String boundary = "stator-" + tag;
             answer.header(HttpHeaderNames.CONTENT_TYPE, MULTIPART + "; boundary=" + boundary)
-                    .body(SeveralBody.multipart(values, boundary));
+                    .body(multipartBody(values, boundary));
         } else {
-            answer.header(HttpHeaderNames.CONTENT_TYPE, Headers.JSON).body(SeveralBody.json(values));
+            answer.header(HttpHeaderNames.CONTENT_TYPE, Headers.JSON).body(jsonBody(values));
         }
         link(target, values, answer);
         return answer;
@@ -159,5 +165,55 @@ final class Representation {
     @SuppressWarnings("JavaUtilDate") // for Netty's formatter, which is several times faster than that of java.time
     static String date(long millis) {
         return DateFormatter.format(new Date(millis));
+    }
+
+    static Body jsonBody(List<Version> values) {
+        List<Body.Part> parts = new ArrayList<>();
+        for (Version version : values) {
+            Sibling sibling = version.sibling();
+            Map<String, Object> entry = new LinkedHashMap<>();
+            entry.put("version", sibling.identity().toString());
+            entry.put("contentType", sibling.contentType());
+            entry.put("lastModified", Instant.ofEpochMilli(sibling.time()).toString());
+            if (sibling.expires() != Sibling.NEVER) {
+                entry.put("expires", Instant.ofEpochMilli(sibling.expires()).toString());
+            }
+            entry.put("size", sibling.size());
+            String object = new String(Json.bytes(entry), StandardCharsets.UTF_8);
+            String open = object.substring(0, object.length() - 1);
+            parts.add(utf8((parts.isEmpty() ? "{\"siblings\":[" : "\"},") + open + ",\"value\":\""));
+            parts.add(new Body.Part(sibling.content(), true));
+        }
+        parts.add(utf8("\"}]}"));
+        return Body.of(parts);
+    }
+
+    /** The boundary contains a hash of the versions' ids, so a value cannot contain it by accident. */
+    static Body multipartBody(List<Version> values, String boundary) {
+        List<Body.Part> parts = new ArrayList<>();
+        for (Version version : values) {
+            Sibling sibling = version.sibling();
+            parts.add(latin1((parts.isEmpty() ? "--" : "\r\n--") + boundary + "\r\nContent-Type: "
+                    + sibling.contentType() + "\r\nContent-Length: " + sibling.size() + "\r\nETag: \""
+                    + sibling.identity()
+                    + "\"\r\nLast-Modified: " + date(sibling.time()) + expires(sibling)
+                    + "\r\nStator-Version: "
+                    + sibling.identity() + "\r\n\r\n"));
+            parts.add(new Body.Part(sibling.content(), false));
+        }
+        parts.add(latin1("\r\n--" + boundary + "--\r\n"));
+        return Body.of(parts);
+    }
+
+    private static String expires(Sibling sibling) {
+        return sibling.expires() == Sibling.NEVER ? "" : "\r\nStator-Expires: " + expires(sibling.expires());
+    }
+
+    private static Body.Part utf8(String text) {
+        return Body.Part.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static Body.Part latin1(String text) {
+        return Body.Part.of(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

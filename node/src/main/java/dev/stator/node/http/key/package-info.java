@@ -1,5 +1,3 @@
 /** {@code /v1/keys}: gets, puts, deletes and lists of keys, with their headers and representations. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.node.http.key;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,3 @@
 /** Reads the Jobs that back up or restore a store, decides their next step, and reports their state. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.plan.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package dev.stator.operator.plan.ring;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
+import dev.stator.operator.api.Replication;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodeReport;
@@ -12,19 +13,23 @@ import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.DiskReport;
+import dev.stator.ring.change.Limits;
 import dev.stator.ring.change.Obstacle;
 import dev.stator.ring.change.Obstacles;
 import dev.stator.ring.change.Progress;
 import dev.stator.ring.change.RingChange;
+import dev.stator.ring.change.Target;
 import dev.stator.ring.plan.PlacementPlanner;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Decides which ring comes next, and which nodes need the recorded one (PROTOCOL §3). {@code StorePlan} calls it in
@@ -301,11 +306,7 @@ public sealed interface RingDecision {
         Map<DiskId, DiskReport> reports = new HashMap<>();
         seen.reports().values().forEach(node -> node.diskReport().ifPresent(said -> reports.put(node.diskId(), said)));
         return RingChange.next(
-                ring,
-                RingTarget.of(weights, zones, store, seen, ring, endpoints),
-                reports,
-                seen.silent(),
-                RingTarget.limits(store));
+                ring, target(weights, zones, store, seen, ring, endpoints), reports, seen.silent(), limits(store));
     }
 
     /** Nodes of the first version neither move replicas nor report their progress. */
@@ -336,5 +337,52 @@ public sealed interface RingDecision {
             }
         }
         return behind;
+    }
+
+    private static Limits limits(KeyValueStore store) {
+        Replication replication = store.getSpec().replication();
+        return new Limits(replication.readQuorum(), replication.writeQuorum());
+    }
+
+    /**
+     * @param weights of the nodes that the store shall have, by name
+     * @param zones their failure domains, as far as they are known
+     */
+    private static Target target(
+            SortedMap<String, Integer> weights,
+            Map<String, String> zones,
+            KeyValueStore store,
+            Observed seen,
+            RingState ring,
+            EndpointOf endpoints) {
+        List<Target.Node> nodes = new ArrayList<>();
+        weights.forEach((name, weight) -> {
+            Optional<Target.Disk> disk = Optional.ofNullable(seen.reports().get(name))
+                    .flatMap(report -> Optional.ofNullable(zones.get(name))
+                            .map(zone -> new Target.Disk(report.diskId(), zone, endpoints.of(name))));
+            nodes.add(new Target.Node(name, weight, disk));
+        });
+        return new Target(
+                nodes,
+                lostWhileLeaving(weights.keySet(), seen, ring),
+                ForcedRemoval.of(store, Optional.of(ring)).pending());
+    }
+
+    /**
+     * Returns the disk IDs of leaving nodes that run on another disk. For nodes that stay, the planner finds them
+     * itself.
+     */
+    private static Set<DiskId> lostWhileLeaving(Set<String> wanted, Observed seen, RingState ring) {
+        Set<DiskId> reported =
+                seen.reports().values().stream().map(NodeReport::diskId).collect(Collectors.toSet());
+        Set<DiskId> lost = new HashSet<>();
+        for (Member member : Members.present(ring)) {
+            if (!wanted.contains(member.name())
+                    && seen.reports().containsKey(member.name())
+                    && !reported.contains(member.id())) {
+                lost.add(member.id());
+            }
+        }
+        return lost;
     }
 }

@@ -1,5 +1,3 @@
 /** Decides which ring comes next, whether a person has to approve it, and how many nodes it needs. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.plan.ring;
-
-import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,7 @@ import dev.stator.operator.plan.ring.PlanApproval;
 import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.operator.plan.ring.RollbackDecision;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.Obstacles;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Composes the events of a store: what the operator did, and which conditions changed. */
 public final class StoreEvents {
@@ -236,5 +238,85 @@ public final class StoreEvents {
 
     private static boolean isTrue(Condition condition) {
         return condition.getStatus().equals("True");
+    }
+
+    /**
+     * Describes what a new ring means for nodes, as events. What happens to a node is told once, however many rings it
+     * takes.
+     */
+    private static final class RingEvents {
+        private final RingState before;
+        private final RingState after;
+        private final List<StoreEvent> news = new ArrayList<>();
+
+        private RingEvents(RingState before, RingState after) {
+            this.before = before;
+            this.after = after;
+        }
+
+        static List<StoreEvent> of(RingState before, RingState after) {
+            RingEvents all = new RingEvents(before, after);
+            all.removedDisks();
+            after.members().values().forEach(all::member);
+            return all.news;
+        }
+
+        private void removedDisks() {
+            Set<DiskId> removed = new TreeSet<>(after.removed());
+            removed.removeAll(before.removed());
+            for (DiskId diskId : removed) {
+                news.add(StoreEvent.warning(
+                        "DiskLost",
+                        "the disk of " + name(diskId) + " is lost (disk ID " + diskId
+                                + "): its replicas are rebuilt on other disks from the remaining replicas"));
+            }
+            long empty = after.placements().stream()
+                    .filter(placement -> after.removed().containsAll(placement.owners()))
+                    .count();
+            if (!removed.isEmpty() && empty > 0) {
+                news.add(StoreEvent.warning(
+                        "DataLost",
+                        empty + " of " + after.partitions()
+                                + " partitions have lost all their replicas: they start"
+                                + " empty, since the removal was forced"));
+            }
+        }
+
+        private String name(DiskId diskId) {
+            return after.member(diskId).map(Member::name).orElse(diskId.toString());
+        }
+
+        private void member(Member now) {
+            Optional<Member> was = before.member(now.id());
+            boolean isRemoved = after.removed().contains(now.id());
+            Member.State state = was.map(Member::state).orElse(Member.State.LEFT);
+            if (state != now.state() && !isRemoved) {
+                news.add(
+                        switch (now.state()) {
+                            case ACTIVE ->
+                                state == Member.State.LEAVING
+                                        ? StoreEvent.normal(
+                                                "NodeStays", now.name() + " stays, and gets its share of the data")
+                                        : StoreEvent.normal(
+                                                "NodeJoins", now.name() + " joins, and gets its share of the data");
+                            case LEAVING ->
+                                StoreEvent.normal(
+                                        "NodeLeaves", "the data of " + now.name() + " moves to the other nodes");
+                            case LEFT ->
+                                StoreEvent.normal(
+                                        "NodeLeft",
+                                        now.name()
+                                                + " has left the ring: it owns no partitions, and its volume is kept");
+                        });
+            } else if (state != now.state()) {
+                news.add(StoreEvent.normal(
+                        "DiskReplaced", "the replicas of the lost disk of " + now.name() + " are on other disks now"));
+            } else if (was.isPresent() && was.get().weight() != now.weight()) {
+                news.add(StoreEvent.normal(
+                        "WeightChanged",
+                        "the weight of " + now.name() + " changes from "
+                                + was.get().weight() + " to " + now.weight()));
+            }
+        }
     }
 }

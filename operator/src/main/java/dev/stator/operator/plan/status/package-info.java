@@ -1,5 +1,3 @@
 /** Puts observations and decisions into words: the status, the conditions and the events of a store. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.stator.operator.plan.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class SeveralBodyTest {
+class RepresentationTest {
     private static final String ODD_TYPE = "text/plain; charset=\"utf-8\"";
 
     /** The values have zero to four bytes, since Base64 has three kinds of padding. */
@@ -27,7 +27,7 @@ class SeveralBodyTest {
 
     @Test
     void jsonHasEachVersionAndTheAnnouncedLength() throws IOException {
-        Body body = SeveralBody.json(values);
+        Body body = Representation.jsonBody(values);
 
         byte[] bytes = body.whole().array();
 
@@ -55,7 +55,7 @@ class SeveralBodyTest {
         int piece = Body.CHUNK_BYTES;
         int[] sizes = {piece - 1, piece, piece + 1, 2 * piece, 2 * piece + 2};
         List<Version> large = versionsOf(sizes);
-        Body body = SeveralBody.json(large);
+        Body body = Representation.jsonBody(large);
 
         byte[] bytes = body.whole().array();
 
@@ -70,7 +70,7 @@ class SeveralBodyTest {
 
     @Test
     void multipartHasEachVersionAndTheAnnouncedLength() {
-        Body body = SeveralBody.multipart(values, "b");
+        Body body = Representation.multipartBody(values, "b");
 
         String text = new String(body.whole().array(), StandardCharsets.ISO_8859_1);
 

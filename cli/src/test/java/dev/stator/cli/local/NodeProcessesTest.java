@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LogTailTest {
+class NodeProcessesTest {
     @TempDir
     private Path directory;
 
@@ -17,9 +17,9 @@ class LogTailTest {
         Path log = directory.resolve("node.log");
 
         Files.writeString(log, "first\n".repeat(10_000) + "  the last \n\n");
-        assertThat(LogTail.of(log)).isEqualTo("the last");
+        assertThat(NodeProcesses.lastLine(log)).isEqualTo("the last");
         Files.writeString(log, "\n");
-        assertThat(LogTail.of(log)).isEqualTo("nothing");
-        assertThat(LogTail.of(directory.resolve("none"))).startsWith("nothing (");
+        assertThat(NodeProcesses.lastLine(log)).isEqualTo("nothing");
+        assertThat(NodeProcesses.lastLine(directory.resolve("none"))).startsWith("nothing (");
     }
 }
