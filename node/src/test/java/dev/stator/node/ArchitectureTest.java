@@ -63,6 +63,7 @@ class ArchitectureTest extends ArchitectureRules {
                     "http",
                     Set.of(
                             "version",
+                            "message",
                             "port",
                             "view",
                             "kernel",
