@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Pods end while a client writes. {@link AvailabilityIT} checks on an idle machine that no request fails. */
+/** Pods end while a client writes. {@link PodAvailabilityIT} checks on an idle machine that no request fails. */
 @OnKubernetes
 @ResourceLock(Installation.README_STORE)
 class DisruptionIT {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @OnKubernetes
 @Tag("alone")
 @Isolated
-class AvailabilityIT {
+class PodAvailabilityIT {
 
     @Test
     void storeIsReadyWithinAMinuteAndDeletingEachPodInTurnFailsNoRequest(Installation installed) {
