@@ -41,7 +41,7 @@ class CitationsTest {
     private static final Pattern FORMER_ANCHOR = Pattern.compile("<a id=\"([a-z-]+)\"></a>\\s+#");
     private static final Pattern QUOTED_HEADING = Pattern.compile("docs/([A-Z-]+\\.md), \\\\?\"([^\"\\\\]+)\\\\?\"");
     private static final Pattern LINK = Pattern.compile("(?:\\(|docs/)([A-Z-]*(?:\\.md)?)#([a-z0-9-]+)");
-    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|(?m)//.*$");
+    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
     private static final Pattern CLASS = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern CITED_CLASS =
             Pattern.compile("(?:\\{@code |`(?:[a-z]+\\.)*)([A-Z][a-z]+(?:[A-Z][a-z]+|IT)+)[}`]");
