@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  *   <li>Users write in all of them, also under contexts of the others. Half of the keys are deleted for good.
  *   <li>The usual faults strike each store. Links are cut, clogged and paused, also for minutes.
  *   <li>In every fourth seed a store is lost, and an empty one takes its place.
+ *   <li>In every eighth seed a node is down for two minutes, and in as many replicas move slowly in all stores.
  *   <li>Faults end. All stores must become equal and purge their deleted keys: {@link LinkPromises}.
  *   <li>In every fourth seed a store is then restored from an early backup.
  * </ol>
@@ -82,6 +83,9 @@ public final class FarStores {
         regions.run(CHAOS_SECONDS / 8);
         Cluster first = regions.stores.get(0);
         first.nodes().forEach(node -> node.disk().takeSnapshot());
+        if (seed % 8 == 3) {
+            first.ownersOf(0).get(0).restart(false, 120 * SECONDS);
+        }
         regions.run(CHAOS_SECONDS / 2);
         if (seed % 4 == 1) {
             regions.lose(first);
@@ -115,8 +119,12 @@ public final class FarStores {
                 store.swarm().faults.put(fault, chance.logarithmic(2 * fault.meanNanos(), 20 * fault.meanNanos()));
             }
         }
+        boolean movesSlowly = seed % 8 == 7;
+        if (movesSlowly) {
+            store.swarm().faults.put(Faults.MOVES, 8 * SECONDS);
+        }
         if (store.swarm().hasMoves()) {
-            store.swarm().planNanos = chance.logarithmic(500 * MILLIS, 10 * SECONDS);
+            store.swarm().planNanos = chance.logarithmic(movesSlowly ? 8 * SECONDS : 500 * MILLIS, 10 * SECONDS);
             store.planner().start();
         }
         new FaultInjector(store, chance.fork("faults " + Regions.id(store)), CHAOS_SECONDS * SECONDS)

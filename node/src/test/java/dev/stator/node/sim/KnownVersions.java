@@ -37,7 +37,7 @@ final class KnownVersions implements Checker {
     private final VersionRegistry registry;
     private final Purges purges;
     private final Map<Key, Set<Long>> checkedStates = new HashMap<>(); // digests of checked states
-    private final Map<VersionRegistry.Made, VersionRegistry.Made> replacers = new IdentityHashMap<>();
+    private final IdentityHashMap<VersionRegistry.Made, VersionRegistry.Made> replacers = new IdentityHashMap<>();
 
     KnownVersions(History history, VersionRegistry registry, Purges purges) {
         this.purges = purges;

@@ -20,7 +20,7 @@ final class HandoffMutants {
                     .foundBy(9)
                     .in("handoff/Handoff", "reply.orElse(null) instanceof Reply.Kept)", "reply != null)"),
             breaking("rule 9: a fallback counts once it holds the hint durably", "fallback's refusal counts")
-                    .foundBy(22)
+                    .foundBy(23)
                     .in(
                             "coordinator/ReplicaWrites",
                             "        if (reply instanceof Reply.Kept) {\n            decision.addHint(fallback);",

@@ -19,10 +19,10 @@ final class LinkMutants {
                             "return isSame;",
                             "return isSame || own.isAbsent() && question.step() == PurgeStep.HOLD;"),
             breaking(HELD, "linked round goes on during a move")
-                    .foundBy(16)
+                    .foundBy(7)
                     .in("link/OwnerAnswers", "placement.move().isEmpty()", "true"),
             breaking(HELD, "linked owner that is away counts")
-                    .foundBy(114)
+                    .foundBy(11)
                     .in(
                             "link/OwnerAnswers",
                             "return new LinkReply.Failed(\"an owner is unreachable, or has different links\");",

@@ -9,7 +9,7 @@ import java.util.List;
 final class RingMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§3: a replica answers STALE_EPOCH to another placement", "no fence")
-                    .foundBy(961)
+                    .foundBy(1)
                     .in(
                             "replica/Replica",
                             "if (request.fence().placementVersion() != placement.version()) {",

@@ -25,7 +25,7 @@ final class SpreadMutants {
                             "                sendAll(toSend);\n",
                             "                sendAll(toSend);\n                add(context.self());\n"),
             breaking("rule 9: also an ack that changed nothing waits", "coordinator's no-change ack before the fsync")
-                    .foundBy(39)
+                    .foundBy(79)
                     .in(
                             "coordinator/ReplicaWrites",
                             "records.sync(progress(current));",

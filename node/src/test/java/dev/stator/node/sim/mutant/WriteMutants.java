@@ -64,7 +64,8 @@ final class WriteMutants {
                             "if (!holds(write.condition(), all.at(now).values())) {",
                             "if (!holds(write.condition(), own.at(now).values())) {"),
             breaking("rule 18: fewer than R answers reject", "condition checked on too few answers")
-                    .foundBy(376)
+                    .foundBy(388)
+                    .among("REFUSALS")
                     .in("coordinator/WriteDecision", "if (answers < readQuorum) {", "if (answers < 1) {"),
             breaking("rule 19: too few answered, a tombstone is written", "delete of nothing on too few answers")
                     .foundBy(9)
@@ -96,7 +97,8 @@ final class WriteMutants {
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
-                    .foundBy(270)
+                    .foundBy(858)
+                    .among("REFUSALS")
                     .in(
                             "coordinator/ForwardDecision",
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
