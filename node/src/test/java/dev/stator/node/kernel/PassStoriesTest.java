@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The background pass over many records (PROTOCOL §5). It pauses for a minute between two passes. */
@@ -86,6 +87,7 @@ class PassStoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void passWaitsWhileItsBatchesFillTheirMemory() {
         put(16_000, EXPIRING, new byte[1], "x".repeat(1_000));
         restartAllWhenOld();

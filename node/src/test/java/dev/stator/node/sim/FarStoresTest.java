@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class FarStoresTest extends LinkStories {
     }
 
     @Test
+    @Tag("ci")
     void catchingUpYieldsToTheUsersOfTheOtherStore() {
         Cluster eu = store("eu", 1);
         Cluster us = store("us", 1);

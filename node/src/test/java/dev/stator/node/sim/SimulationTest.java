@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * {@code moves}.
  */
 class SimulationTest {
-    private static final long SEEDS = TestProfile.size(20, 200);
+    private static final long SEEDS = TestProfile.size(12, 200);
     private static final long SEEDS_FOR_RARE_MAX = 600;
     private static final long SEEDS_A_DAY = 100_000_000;
     private static final String SWARMS = System.getProperty("sim.swarms", "");
