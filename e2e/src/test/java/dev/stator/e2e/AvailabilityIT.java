@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @Phases
 class AvailabilityIT {
+    private static final long CAPACITY_BYTES = 1L << 30;
+
     private Faults faults;
     private StoreUnderLoad store;
 
@@ -33,7 +38,9 @@ class AvailabilityIT {
     void start(@TempDir Path directory) throws Exception {
         idle = Cluster.upWithNodes(3, Files.createDirectory(directory.resolve("idle")));
         faults = Faults.in(directory);
-        store = new StoreUnderLoad(Cluster.upWith(faults.variables(), directory, Cluster.FIVE), directory, 48);
+        Map<String, String> variables = new HashMap<>(faults.variables());
+        variables.put("STATOR_DISK_CAPACITY_BYTES", Long.toString(CAPACITY_BYTES));
+        store = new StoreUnderLoad(Cluster.upWith(variables, directory, Cluster.FIVE), directory, 48);
     }
 
     @AfterAll
@@ -74,8 +81,9 @@ class AvailabilityIT {
     void flippedBitsFailNoRequest() throws Exception {
         Tally tally = new Tally();
 
-        store.flipBits(tally);
+        Duration lastDamagedConnection = store.flipBits(tally);
 
+        assertThat(lastDamagedConnection).isLessThan(Duration.ofSeconds(15)); // clients end idle ones after 30 s
         tally.assertAllSucceededInTime();
     }
 
@@ -94,8 +102,9 @@ class AvailabilityIT {
     void returningNodeGetsItsMissedWritesUnderFullLoadAndFailsNoRequest() throws Exception {
         Tally tally = new Tally();
 
-        store.letANodeMissWrites(tally);
+        Duration delivery = store.letANodeMissWrites(tally);
 
+        assertThat(delivery).isLessThan(Duration.ofSeconds(90));
         tally.assertAllSucceededInTime();
         store.assertNothingIsLost();
     }
@@ -124,6 +133,16 @@ class AvailabilityIT {
 
     @Test
     @Order(8)
+    void fullDiskFailsNoRequest() throws Exception {
+        Tally tally = new Tally();
+
+        store.fillOneDisk(CAPACITY_BYTES, tally);
+
+        tally.assertAllSucceededInTime();
+    }
+
+    @Test
+    @Order(9)
     @EnabledOnOs(OS.LINUX)
     void nodesAtRestCostLittle() {
         idle.awaitFullReplication();

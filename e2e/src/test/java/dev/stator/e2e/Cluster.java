@@ -14,11 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** A local cluster that {@code stator up} starts and that stops with the test. */
@@ -367,30 +365,17 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Judges as {@code stator status} does, without the start of a JVM. */
+    /** Asks the nodes first, which is cheap, and then the command. */
     private boolean isFullyReplicated() throws IOException {
-        Set<Long> epochs = new HashSet<>();
         for (Node node : nodes()) {
             JsonNode status = statusIfThere(node);
-            if (!status.path("ready").asBoolean()
-                    || status.has("inDoubt")
-                    || status.path("unfilled").asInt() > 0
-                    || status.path("hintsTotal").asInt(1) > 0
-                    || status.path("treePairsDue").asInt(1) > 0
-                    || replacesADisk(status)) {
+            if (status.path("hintsTotal").asInt(1) + status.path("treePairsDue").asInt(1) > 0) {
                 return false;
             }
-            epochs.add(status.path("epoch").asLong());
         }
-        return epochs.size() == 1;
-    }
-
-    private static boolean replacesADisk(JsonNode status) {
-        return status.path("members")
-                .valueStream()
-                .anyMatch(member -> member.path("name").equals(status.path("name"))
-                        && !member.path("storeId").equals(status.path("storeId"))
-                        && member.path("actualShare").asDouble() > 0);
+        return JSON.readTree(inProcess("status", "--json").orFail().out())
+                .path("fullyReplicated")
+                .asBoolean();
     }
 
     /** Returns what {@code stator status} prints for each node, in the order of the nodes. */

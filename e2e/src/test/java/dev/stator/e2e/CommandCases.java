@@ -56,7 +56,7 @@ abstract class CommandCases {
     }
 
     @Test
-    void valueWithATtlIsDeletedOnEveryNode() {
+    void valueWithATtlIsDeletedOnEveryNode() throws InterruptedException {
         Key key = Key.of("session");
 
         cluster.inProcess("put", "session", "x7f", "--ttl", "1h").orFail();
@@ -66,10 +66,12 @@ abstract class CommandCases {
                             .isPresent());
         }
         cluster.inProcess("put", "session", "x7f", "--ttl", "2s").orFail();
+        Nemesis.pause(3_000);
 
         for (Cluster.Node node : cluster.nodes()) {
-            Eventually.await("expiry of the value on " + node.name())
-                    .until(() -> read(node, key) instanceof ReadResult.NotFound gone && gone.deleted());
+            assertThat(read(node, key))
+                    .isInstanceOfSatisfying(ReadResult.NotFound.class, gone -> assertThat(gone.deleted())
+                            .isTrue());
         }
         assertThat(cluster.stator("get", "session").exit()).isEqualTo(4);
     }

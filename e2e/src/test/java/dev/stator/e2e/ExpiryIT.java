@@ -54,7 +54,8 @@ class ExpiryIT {
     private record Reading(int puts, double keys, double fileBytes) {
         boolean hasLevelledOffSince(Reading earlier) {
             double growthMax = GROWTH_SHARE_MAX * (puts - earlier.puts);
-            return keys - earlier.keys <= growthMax
+            return fileBytes > 0
+                    && keys - earlier.keys <= growthMax
                     && fileBytes - earlier.fileBytes <= growthMax * VALUE_BYTES
                     && fileBytes <= FILES_FACTOR * keys * VALUE_BYTES
                     && fileBytes <= FILES_SHARE_MAX * puts * VALUE_BYTES;

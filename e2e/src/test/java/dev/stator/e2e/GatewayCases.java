@@ -324,7 +324,7 @@ abstract class GatewayCases {
     @Test
     void clientRepeatsAWriteUnderItsIdWhenTheGatewayGetsNoAnswer() throws IOException, GeneralSecurityException {
         try (LossyProxy node = new LossyProxy(cluster, shell.directory());
-                StatorClient client = open(writeToken)) {
+                StatorClient client = StatorClient.open(withoutPatience().withBearerToken(() -> writeToken))) {
             nginx.change("nginx.conf", NODES, serverLine(node));
 
             WriteResult result = client.put(Key.of("repeated"), MILK).join();
@@ -346,10 +346,14 @@ abstract class GatewayCases {
         assertThat(nginx.read("error.log")).contains("upstream SSL certificate verify error");
     }
 
-    private ClientConfig anonymous() throws IOException {
+    private ClientConfig withoutPatience() throws IOException {
         return ClientConfig.ofGateway(Address.parse(nginx.url()))
                 .withCa(nginx.read("gateway.crt"))
-                .withTimeout(ClientConfig.TIMEOUT_MAX)
+                .withTimeout(ClientConfig.TIMEOUT_MAX);
+    }
+
+    private ClientConfig anonymous() throws IOException {
+        return withoutPatience()
                 .withPatience(new Patience(Duration.ofSeconds(Eventually.GUARD_SECONDS), System.out::println));
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 
 /**
  * A store, a {@link Crowd} of its users, and the faults and changes that it goes through while they work.
@@ -138,8 +139,12 @@ final class StoreUnderLoad implements AutoCloseable {
         });
     }
 
-    /** Stops a node while the users write. They never pause from its start until it has got all hints. */
-    void letANodeMissWrites(Tally tally) throws Exception {
+    /**
+     * Stops a node while the users write. They never pause from its start until it has got all hints.
+     *
+     * @return how long the delivery took
+     */
+    Duration letANodeMissWrites(Tally tally) throws Exception {
         cluster.stop(AWAY);
         work(tally);
         assertThat(cluster.hintedBytes())
@@ -149,15 +154,19 @@ final class StoreUnderLoad implements AutoCloseable {
         crowd.startAtFullPace(tally);
         try {
             cluster.start(AWAY);
-            Eventually.await("delivery of all hints under load").until(() -> cluster.hintedBytes() == 0);
+            return timeUntil("delivery of all hints under load", () -> cluster.hintedBytes() == 0);
         } finally {
             crowd.stop();
             System.out.println(tally);
         }
     }
 
-    /** Flips bits on connections between nodes, and between nodes and users. Each such connection must end. */
-    void flipBits(Tally tally) throws Exception {
+    /**
+     * Flips bits on connections between nodes, and between nodes and users. Each such connection must end.
+     *
+     * @return how long the last one stayed after the users had stopped
+     */
+    Duration flipBits(Tally tally) throws Exception {
         assumeThat(wires.areThere()).as(Wires.WHY_NONE).isTrue();
         during(tally, () -> {
             for (int i = 0; i < FLIPS; i++) {
@@ -166,8 +175,28 @@ final class StoreUnderLoad implements AutoCloseable {
             }
             Eventually.await("flipped bits").until(() -> wires.flips() > FLIPS / 2);
         });
-        Eventually.await("the end of each connection with a flipped bit")
-                .until(() -> wires.damagedThatStillStand() == 0);
+        return timeUntil("the end of each connection with a flipped bit", () -> wires.damagedThatStillStand() == 0);
+    }
+
+    private static Duration timeUntil(String what, Callable<Boolean> condition) {
+        long begun = System.nanoTime();
+        Eventually.await(what).until(condition);
+        return Duration.ofNanos(System.nanoTime() - begun);
+    }
+
+    /** Lets the users work while the disk of one node is full. All disks must have this capacity. */
+    void fillOneDisk(long capacityBytes, Tally tally) throws Exception {
+        Ballast ballast = new Ballast(cluster.node(0), capacityBytes);
+        during(tally, () -> {
+            ballast.fillTo(0.97);
+            Eventually.await("a full disk").until(() -> cluster.disk(0).equals("full"));
+            tally.awaitSuccesses(PHASE_OPERATIONS);
+            assertThat(cluster.hintedBytes())
+                    .as("bytes of hints for the full disk")
+                    .isPositive();
+            ballast.remove();
+            Eventually.await("free space").until(() -> !cluster.disk(0).equals("full"));
+        });
     }
 
     /** Lets one fsync of one node fail. The node must end, although a second fsync would succeed. */

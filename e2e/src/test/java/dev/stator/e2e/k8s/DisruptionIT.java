@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Pods end while a client writes. {@link PodAvailabilityIT} checks on an idle machine that no request fails. */
+/** Pods end while a client writes. {@link PodAvailabilityIT} checks that a graceful end fails no request. */
 @OnKubernetes
 @ResourceLock(Installation.README_STORE)
 class DisruptionIT {
@@ -32,13 +32,11 @@ class DisruptionIT {
         Load load = Load.paced(cart.client(), "rolling");
 
         cart.kubectl().run("rollout", "restart", "statefulset/cart-std");
-        cart.awaitReplacement("cart-std-2", first);
+        first.keySet().forEach(pod -> cart.awaitReplacement(pod, first));
         Map<String, Store.Start> second = cart.starts();
         cart.kubectl().script(Readme.recipe("Restart and upgrade"));
 
-        assertThat(cart.starts().values())
-                .doesNotContainAnyElementsOf(first.values())
-                .doesNotContainAnyElementsOf(second.values());
+        assertThat(cart.starts().values()).doesNotContainAnyElementsOf(second.values());
         assertThat(first.keySet()).allMatch(cart::isReady);
         assertThat(cart.objects("pod"))
                 .allMatch(pod -> pod.at("/metadata/annotations").has("kubectl.kubernetes.io/restartedAt"));

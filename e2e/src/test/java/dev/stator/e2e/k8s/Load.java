@@ -40,6 +40,7 @@ final class Load {
             """.replace("OPTIONS", ClientPod.OPTIONS);
 
     private static final int PUTS_AWAITED = 10;
+    private static final int ATTEMPTS_MAX = 10;
 
     private final ClientPod client;
     private final String name;
@@ -76,10 +77,11 @@ final class Load {
         return await("wanted=$((" + puts + " + " + PUTS_AWAITED + "))", "[ " + puts + " -ge $wanted ]");
     }
 
-    /** Waits for the acknowledgement of the last put. */
+    /** Waits for the acknowledgement of the last put, and checks that the store had no long outage. */
     Result stop() {
         Result result = await("touch /tmp/" + name + ".stop", "grep -q ^stopped " + log);
         System.out.println("measured: the load " + name + " has " + result);
+        assertThat(result.attemptsMax()).as("attempts of one put").isLessThanOrEqualTo(ATTEMPTS_MAX);
         return result;
     }
 

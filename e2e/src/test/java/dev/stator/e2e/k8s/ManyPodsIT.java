@@ -1,6 +1,5 @@
 package dev.stator.e2e.k8s;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,6 @@ class ManyPodsIT {
 
         Load.Result result = load.stop();
         System.out.printf("measured: %d pods in %.0f s%n", before.size(), (System.nanoTime() - begun) / 1e9);
-        assertThat(result.attemptsMax()).as("%s", result).isLessThanOrEqualTo(10);
         load.assertReadable(result, store.client());
         installed.deleteNamespaces("many");
     }

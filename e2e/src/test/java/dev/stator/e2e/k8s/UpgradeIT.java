@@ -1,6 +1,5 @@
 package dev.stator.e2e.k8s;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.e2e.Release;
@@ -33,7 +32,6 @@ class UpgradeIT {
             load.awaitMore();
             Load.Result result = load.stop();
 
-            assertThat(result.attemptsMax()).as("%s", result).isLessThanOrEqualTo(10);
             load.assertReadable(result, cart.client());
         }
     }
