@@ -154,12 +154,12 @@ public final class KeyPages {
         if (answer.status() != 200) {
             throw new ListingFailed(PrintableText.all(answer.reason()));
         }
-        Optional<String> doubt = Optional.of(PrintableText.all(answer.header("Stator-Incomplete")))
+        Optional<String> gap = Optional.of(PrintableText.all(answer.header("Stator-Incomplete")))
                 .filter(reason -> !reason.isEmpty());
-        if (mustBeComplete && doubt.isPresent()) {
-            throw new ListingFailed(doubt.get());
+        if (mustBeComplete && gap.isPresent()) {
+            throw new ListingFailed(gap.get());
         }
-        incomplete = incomplete.or(() -> doubt);
+        incomplete = incomplete.or(() -> gap);
         byte[] body = answer.body();
         int lines = 0;
         int last = 0;
@@ -172,12 +172,12 @@ public final class KeyPages {
         int startEnd = Math.min(body.length, last + CURSOR_START.length);
         isEnd = !Arrays.equals(body, last, startEnd, CURSOR_START, 0, CURSOR_START.length);
         if (isEnd) {
-            return new Page(body, body.length, body.length == 0 ? 0 : lines + 1, doubt);
+            return new Page(body, body.length, body.length == 0 ? 0 : lines + 1, gap);
         }
         after = JSON.readTree(body, last, body.length - last).path("after").asText();
         limit = lines == 0 ? limit : Math.max(1, PAGE_BYTES * lines / last);
         ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath()));
-        return new Page(body, last, lines, doubt);
+        return new Page(body, last, lines, gap);
     }
 
     /** Returns the cursor behind the pages that were taken; nothing at the end. */

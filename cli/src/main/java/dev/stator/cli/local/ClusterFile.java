@@ -24,7 +24,7 @@ public record ClusterFile(String name, Path ca, List<Node> nodes) {
     /**
      * One node.
      *
-     * @param pid of the living process; empty, and null in the file, while there is none
+     * @param pid of the running process; empty, and null in the file, while there is none
      * @param url for users
      * @param admin health, metrics and status
      */

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes the certificates of a local cluster in {@code tls/}, and renews them when less than a third of their life is
- * left. A new authority signs new certificates for all nodes.
+ * Makes the certificates of a local cluster in {@code tls/}, and renews them when less than a third of their validity
+ * is left. A new authority signs new certificates for all nodes.
  */
 final class LocalTls {
     private static final Duration LEAF_VALIDITY = Duration.ofDays(365);

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>Every node coordinates gets: {@link ReadOperation}.
  *   <li>A node coordinates a write if it is among the owners that reads ask: {@link WriteOperation}. Otherwise it
- *       forwards the write to the first healthy one of them: {@link ForwardOperation} (PROTOCOL rule 8).
+ *       forwards the write to the nearest of them in reach: {@link ForwardOperation} (PROTOCOL rule 8).
  *   <li>If no owner is in reach and quorums are sloppy, the first fallback coordinates, and keeps the state as a hint.
  *   <li>If a replica has a newer ring, the operation starts again once that ring is here, within its deadline.
  * </ol>

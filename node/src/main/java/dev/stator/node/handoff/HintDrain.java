@@ -25,7 +25,7 @@ final class HintDrain {
     /** How long a sent message may be on its way. */
     static final long REPLAY_MILLIS = Message.AGE_MILLIS_MAX;
 
-    /** Twice the longest life of a request or a repair. */
+    /** Twice the longest duration of a request or a repair. */
     static final long MEMORY_MILLIS = 20_000;
 
     private static final long AWAKE_MILLIS_MAX = 1_000; // between two ticks; a longer time is a standstill

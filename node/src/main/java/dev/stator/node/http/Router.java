@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Passes a request to the resource of its target, or refuses it. Any thread. */
+/** Passes a request to the resource of its target, such as {@link KeyResource}, or refuses it. Any thread. */
 final class Router implements Resources {
     private final KeyResource keys;
     private final KeyListResource list;

@@ -3,9 +3,7 @@ package dev.stator.node.kernel;
 import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
 
-/**
- * Where the network adapter delivers messages. Any thread; never blocks. The right shard's loop does the work later.
- */
+/** Where an {@code InboundSession} delivers messages to the {@link Kernel}. Any thread; never blocks. */
 public interface Inbox {
     /** A message from another node of this cluster, whose identity the adapter has proven. */
     void receive(DiskId from, Message message);

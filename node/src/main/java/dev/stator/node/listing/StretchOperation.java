@@ -179,7 +179,7 @@ final class StretchOperation {
                 wantsAllValues = true;
                 start();
             } else {
-                end(isConclusive ? merged : merged.incomplete(doubt()));
+                end(isConclusive ? merged : merged.incomplete(whyIncomplete()));
             }
         } else if (unanswered == 0) {
             end(new Stretch.Unknown(failure()));
@@ -194,7 +194,7 @@ final class StretchOperation {
         return merged.keys().stream().allMatch(key -> key.state().isWhole());
     }
 
-    private String doubt() {
+    private String whyIncomplete() {
         Stream<DiskId> full = placement.readers().stream().filter(Predicate.not(hints.witnesses()::contains));
         Stream<DiskId> silent = Stream.concat(
                 hints.silent().stream(),

@@ -13,7 +13,7 @@ public enum DiskState {
     /** From 95 %: the node takes no copies of puts. They go to fallbacks. */
     FULL,
 
-    /** The disk may have gone back in time: the node serves, counts and sends nothing. */
+    /** Quarantine, since the disk may have been rolled back: the node serves, counts and sends nothing. */
     IN_DOUBT;
 
     public boolean takesWrites() {

@@ -4,9 +4,9 @@ import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
 
 /**
- * Sends one message to another node of this cluster, never to this one. Called on the shard's loop; never blocks or
- * throws. The network may lose, repeat or reorder messages: senders have deadlines and retry. Messages arrive at {@code
- * Shard.receive}, on the loop of the shard that they are for.
+ * Sends one message to another node of this cluster, never to this one. {@code PeerConnections} implements it. Called
+ * on the shard's loop; never blocks or throws. The network may lose, repeat or reorder messages: senders have deadlines
+ * and retry. Messages arrive at the {@code Inbox} of the other node.
  */
 public interface Network {
     void send(DiskId to, Message message);

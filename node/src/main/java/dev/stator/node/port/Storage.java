@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable state of one shard. Its loop makes all calls, which never block; completions run on that loop in later
- * tasks, in the order of the writes. After a failed write the storage refuses all further writes until the node
- * restarts.
+ * The durable state of one shard, which {@code RocksStorage} implements. Its loop makes all calls, which never block;
+ * completions run on that loop in later tasks, in the order of the writes. After a failed write the storage refuses all
+ * further writes until the node restarts.
  */
 public interface Storage {
     /** The order of keys in a scan: by position, then by their bytes. */

@@ -11,7 +11,7 @@ package dev.stator.node.rocks;
  */
 record BlobPolicy(
         RocksOptions options, long tableBytes, long blobBytes, long garbageBytes, long files, double usedShare) {
-    /** A record of this size is worth a disk read of its own, in a store of any size. */
+    /** A record of this size is worth a disk read of its own, in a database of any size. */
     static final long LARGE_BYTES = 32 * 1024;
 
     /** A blob costs about 70 bytes more than a record in a table. */
@@ -28,8 +28,8 @@ record BlobPolicy(
     private static final long FILES_ALWAYS_ALLOWED = 1024;
 
     /**
-     * The size from which a record goes to a blob file. A store that fits into the block cache keeps small records
-     * there. In a larger one the size grows with the store, so that scans stay fast where they take long.
+     * The size from which a record goes to a blob file. A database that fits into the block cache keeps small records
+     * there. In a larger one the size grows with the data, so that scans stay fast where they take long.
      */
     long blobBytesMin() {
         long live = tableBytes + blobBytes - garbageBytes;

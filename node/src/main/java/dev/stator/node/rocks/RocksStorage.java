@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The storage of one shard, on top of the node's {@link RocksEngine}. All calls run on the shard's loop. All writes of
- * one turn of the loop go to group commit as one batch, so the shards share a queue once per turn and not once per
- * write. Writes that may wait join the batch of a later turn.
+ * one turn of the loop go to the {@link GroupCommit} as one batch, so the shards share a queue once per turn and not
+ * once per write. Writes that may wait join the batch of a later turn.
  */
 final class RocksStorage implements Storage {
     private static final Lookup NOT_IN_MEMORY = new Lookup.NotInMemory();

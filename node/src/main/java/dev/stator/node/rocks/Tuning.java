@@ -34,7 +34,7 @@ import org.rocksdb.WALRecoveryMode;
  *       torn tail that a power loss leaves, even one with holes. The stricter modes refuse such a tail, or cannot
  *       recycle log files. {@link SyncedMark} detects a log that was cut in its middle.
  *   <li><b>Partitioned indexes and filters</b>: a cache miss loads a part of 4 KiB and not hundreds of KiB per table,
- *       which would evict all other blocks once the store is many times larger than the cache. Tables without parts
+ *       which would evict all other blocks once the database is many times larger than the cache. Tables without parts
  *       stay readable.
  *   <li><b>Recycled log files</b>: an fsync takes a third of the time when the file does not grow, since the file
  *       system need not commit its journal.

@@ -245,13 +245,13 @@ final class InboundSession extends ByteToMessageDecoder {
         }));
     }
 
-    private void refuse(ChannelHandlerContext ctx, String store, Refusal refusal) {
+    private void refuse(ChannelHandlerContext ctx, String diskId, Refusal refusal) {
         isClosed = true;
         wire.count(refusal.reason().event());
-        if (wire.oncePerPeer().isNew(store, "refused " + refusal)) {
+        if (wire.oncePerPeer().isNew(diskId, "refused " + refusal)) {
             LOG.warn(
                     "session refused store={} from={} why=\"{}\"",
-                    store,
+                    diskId,
                     ctx.channel().remoteAddress(),
                     refusal.detail());
         }

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One shard's outbound connections to the other nodes, for requests and replies alike; the {@link InternodeServer}
- * accepts the inbound ones. All messages to one node in one turn of the loop leave as one write at the end of that
- * turn: one TLS record and one system call. All methods run on the shard's loop.
+ * One shard's outbound connections to the other nodes, a {@link Peer} for each, for requests and replies alike; the
+ * {@link InternodeServer} accepts the inbound ones. All messages to one node in one turn of the loop leave as one write
+ * at the end of that turn: one TLS record and one system call. All methods run on the shard's loop.
  */
 final class PeerConnections implements Network {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);

@@ -19,10 +19,10 @@ record Refusal(Reason reason, String detail, Generation later) {
     enum Reason {
         PROTOCOL(WireEvent.REFUSED_PROTOCOL),
         CLUSTER(WireEvent.REFUSED_CLUSTER),
-        STORE(WireEvent.REFUSED_STORE),
+        STORE(WireEvent.REFUSED_STORE), // a disk ID is not the expected one
         REMOVED(WireEvent.REFUSED_REMOVED),
         CERTIFICATE(WireEvent.REFUSED_CLUSTER),
-        LIFE(WireEvent.REFUSED_LIFE);
+        LIFE(WireEvent.REFUSED_LIFE); // the generation is superseded
 
         private final WireEvent event;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the reason why Kubernetes creates no pods for a StatefulSet, such as a quota or a policy. Only the
- * events of the controller have it: the StatefulSet itself just has fewer pods than it wants.
+ * Finds the reason why Kubernetes creates no pods for a StatefulSet or a Job, or no Job for a CronJob, such as a quota
+ * or a policy. Only the events of the controller have it.
  */
 final class Refusals {
     private static final String FAILED = "FailedCreate";
@@ -28,7 +28,7 @@ final class Refusals {
                 .getItems());
     }
 
-    /** @param events the events of one StatefulSet; a later event of a created pod cancels earlier refusals */
+    /** @param events the events of one owner; a later event of a created pod cancels earlier refusals */
     static Optional<String> newest(List<Event> events) {
         return events.stream()
                 .filter(event -> OF_CREATION.contains(event.getReason()))

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretEnvSource;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpecBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicy;
@@ -175,12 +176,13 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
                         .toList())
                 .withContainers(container(arguments, secret))
                 .addToVolumes(PodParts.tmp(TMP), PodParts.secret("ca", address.trusted()))
-                .addAllToVolumes(
-                        secret
-                                .map(name -> PodParts.secret("s3", new SecretVolumeSource(null, List.of(), true, name)))
-                                .stream()
-                                .toList())
+                .addAllToVolumes(secret.map(JobTemplate::volume).stream().toList())
                 .build();
+    }
+
+    /** The volume is optional, so that a missing Secret fails at the variables: only then the pod's status names it. */
+    private static Volume volume(String secret) {
+        return PodParts.secret("s3", new SecretVolumeSource(null, List.of(), true, secret));
     }
 
     private PoolDefaults pools() {

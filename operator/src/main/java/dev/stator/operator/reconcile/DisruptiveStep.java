@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /**
  * Takes at most one step of a {@link StorePlan} that disturbs nodes, in each {@link ReconcilePass}: it carries out an
- * annotation, or records a new ring and sends it to the nodes' {@code RingApi}, or replaces pods.
+ * annotation, or records a new ring and sends it to the nodes ({@code RingPublisher}), or replaces pods.
  */
 final class DisruptiveStep {
     private static final Hold KEPT = Hold.waiting(

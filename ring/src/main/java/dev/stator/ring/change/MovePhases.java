@@ -12,8 +12,7 @@ import java.util.Optional;
  *
  * <pre>
  * JOINT      → READ_NEW     the new owner has settled the ring and has filled all its partitions
- *            → STABLE(O)    the new owner is lost, out of reach, in quarantine or leaving, or its sources are out of
- *            reach
+ *            → STABLE(O)    the new owner is lost, quarantined or leaving, or it or its sources are out of reach
  * READ_NEW   → STABLE(O')   the old owner has settled the ring, or enough of the other old ones have
  *            → STABLE(O)    the disk of the new owner is gone
  *            → JOINT_BACK   the new owner is removed by force, and may still answer reads

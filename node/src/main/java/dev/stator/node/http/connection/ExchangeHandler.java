@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles the requests of one connection, or of one HTTP/2 stream, one after another: reads the body, passes the
- * request to the {@link Resources} of the port, and writes the answer. Further requests wait in order; when many wait,
- * reading stops.
+ * request to the {@link Resources} of the port, and the answer to an {@link AnswerWriter}. Further requests wait in
+ * order; when many wait, reading stops.
  *
  * <p>A refused request is answered before its body has arrived. The handler reads and discards the rest of the body up
  * to a limit, so that clients that send everything before they read can see the answer.
