@@ -5,9 +5,7 @@ import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
-import java.net.URI;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,16 +30,16 @@ public final class EnvCommand extends Subcommand {
     public Integer call() throws Failure {
         ClusterDirectory directory = data.directory();
         ClusterFile cluster = ClusterFile.read(directory);
-        List<URI> urls = cluster.nodes().stream()
+        List<String> urls = cluster.nodes().stream()
                 .filter(EnvCommand::runs)
-                .map(node -> URI.create(node.url()))
+                .map(ClusterFile.Node::url)
                 .toList();
         if (urls.isEmpty()) {
             throw new Failure("no node of '" + cluster.name() + "' runs; start it with " + directory.command("up"));
         }
-        export("STORE_URL", urls.get(0).toString());
+        export("STORE_URL", urls.get(0));
         export("STORE_CA", cluster.ca().toAbsolutePath().toString());
-        export("STORE_NODES", urls.stream().map(URI::getAuthority).collect(Collectors.joining(" ")));
+        export("STORE_NODES", String.join(" ", urls).replace("https://", ""));
         return 0;
     }
 
