@@ -288,7 +288,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <lint.phase>verify</lint.phase>
+        <lint.phase>package</lint.phase>
         <compiler.checks>${errorprone.checks}</compiler.checks>
       </properties>
     </profile>
@@ -306,7 +306,7 @@
     <profile>
       <id>faults</id>
       <properties>
-        <lint.phase>verify</lint.phase>
+        <lint.phase>package</lint.phase>
         <compiler.checks>${errorprone.checks}</compiler.checks>
         <archive.phase>package</archive.phase>
         <image.phase>package</image.phase>
