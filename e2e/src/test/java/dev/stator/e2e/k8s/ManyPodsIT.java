@@ -1,6 +1,5 @@
 package dev.stator.e2e.k8s;
 
-
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.stator.e2e.k8s;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.e2e.Release;
 import java.io.IOException;
