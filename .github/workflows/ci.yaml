@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 60 || 300 }}
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 90 || 300 }}
     env:
       PROFILE: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'faults' || 'long' }}
     steps:
