@@ -118,10 +118,10 @@ class CloneIT {
      */
     private static void acceptRollbackAndCheck(Cluster cluster, Crowd crowd, Tally after) throws Exception {
         String name = cluster.node(COPIED).name();
-        Eventually.within(60, "the remaining process is in doubt")
+        Eventually.within(60, "the remaining process is in quarantine")
                 .ignoreExceptions() // a process that has already served starts again
                 .until(() -> cluster.statusOf(COPIED).has("inDoubt"));
-        System.out.println("the remaining process is in doubt");
+        System.out.println("the remaining process is in quarantine");
         crowd.put(5, after);
         cluster.stator("stop", name).orFail();
         cluster.stator("start", name, "--accept-rollback").orFail();

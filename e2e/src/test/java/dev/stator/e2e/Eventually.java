@@ -7,7 +7,7 @@ import org.awaitility.core.ConditionFactory;
 
 /** Repeats a request until its answer has the expected type. This is for slow machines, not for wrong answers. */
 final class Eventually {
-    /** Ends a test that hangs. No wait is shorter, since a busy machine may take many times as long as an idle one. */
+    /** Ends a test that hangs. A busy machine may take many times as long as an idle one. */
     static final int GUARD_SECONDS = 300;
 
     private Eventually() {}
@@ -22,10 +22,10 @@ final class Eventually {
         return within(GUARD_SECONDS, what);
     }
 
-    /** Begins to wait for a condition that may take longer than the usual guard. */
+    /** Begins to wait with a limit of its own. Only a test with the tag "alone" may choose one below the guard. */
     static ConditionFactory within(long seconds, String what) {
         return Awaitility.await(what)
-                .atMost(Duration.ofSeconds(Math.max(seconds, GUARD_SECONDS)))
+                .atMost(Duration.ofSeconds(seconds))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(200));
     }
