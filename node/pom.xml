@@ -85,6 +85,8 @@
             <mainClass>dev.stator.node.NodeMain</mainClass>
             <extraClasspath><entry>/app/rocksdbjni.jar</entry></extraClasspath>
             <ports><port>8443</port><port>7000</port><port>9090</port></ports>
+            <!-- By default malloc has eight arenas per core of the host. Each keeps memory that RocksDB has freed. -->
+            <environment><MALLOC_ARENA_MAX>4</MALLOC_ARENA_MAX></environment>
             <jvmFlags>
               <!-- What holds wherever the image runs; the operator adds what follows from the container's limits. -->
               <flag>-XX:MaxRAMPercentage=40</flag>

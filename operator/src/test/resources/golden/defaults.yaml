@@ -128,7 +128,7 @@ spec:
   template:
     metadata:
       annotations:
-        stator.dev/template: "3fc92cac060b5cc4"
+        stator.dev/template: "e9cf133da49ff77d"
         stator.dev/asked: "0c4587d46b7a80c0"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -218,14 +218,15 @@ spec:
           value: "/etc/stator/internode/ca.crt"
         - name: "JDK_JAVA_OPTIONS"
           value: "-Xms48m -XX:MaxRAMPercentage=40 -XX:MinRAMPercentage=40 -XX:ErgoHeapSizeLimit=256m\
-            \ -Xss512k -XX:+UseSerialGC -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
+            \ -Xss512k -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
             \ -XX:+ExitOnOutOfMemoryError -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000\
             \ -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=24000\
             \ -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=10\
             \ -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate -XX:MaxInlineLevel=9\
             \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
             \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
-            \ -Dio.netty.leakDetection.level=disabled"
+            \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
+            \ -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         image: "stator-node:1"
         livenessProbe:
           failureThreshold: 6

@@ -192,7 +192,7 @@ spec:
       annotations:
         note: "1"
         stator.dev/restart: "monday"
-        stator.dev/template: "8db46e7126ad5b93"
+        stator.dev/template: "fc7627f7a103af19"
         stator.dev/asked: "e736d8eec47e2e54"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -286,14 +286,14 @@ spec:
           value: "/etc/stator/internode/ca.crt"
         - name: "JDK_JAVA_OPTIONS"
           value: "-Xms48m -XX:MaxRAMPercentage=40 -XX:MinRAMPercentage=40 -Xss512k\
-            \ -XX:+UseSerialGC -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
-            \ -XX:+ExitOnOutOfMemoryError -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000\
-            \ -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=24000\
-            \ -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=10\
-            \ -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate -XX:MaxInlineLevel=9\
-            \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
-            \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
-            \ -Dio.netty.leakDetection.level=disabled"
+            \ -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError\
+            \ -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000 -XX:Tier4MinInvocationThreshold=1500\
+            \ -XX:Tier4CompileThreshold=24000 -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5\
+            \ -XX:LoopUnrollLimit=10 -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate\
+            \ -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=800\
+            \ -XX:PerfDataSamplingInterval=5000 -Dkeystore.pkcs12.keyPbeIterationCount=1\
+            \ -Dio.netty.jfr.enabled=false -Dio.netty.leakDetection.level=disabled\
+            \ -XX:+AlwaysActAsServerClassMachine -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         - name: "HTTPS_PROXY"
           value: "http://proxy:3128"
         image: "example.com/node:2"
@@ -466,7 +466,7 @@ spec:
     metadata:
       annotations:
         stator.dev/restart: "monday"
-        stator.dev/template: "04a5685bd20635d8"
+        stator.dev/template: "57f52d55bfaec828"
         stator.dev/asked: "6c5ce6cfc7964d8f"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -558,14 +558,15 @@ spec:
           value: "/etc/stator/internode/ca.crt"
         - name: "JDK_JAVA_OPTIONS"
           value: "-Xms48m -XX:MaxRAMPercentage=40 -XX:MinRAMPercentage=40 -XX:ErgoHeapSizeLimit=256m\
-            \ -Xss512k -XX:+UseSerialGC -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
+            \ -Xss512k -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
             \ -XX:+ExitOnOutOfMemoryError -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000\
             \ -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=24000\
             \ -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=10\
             \ -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate -XX:MaxInlineLevel=9\
             \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
             \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
-            \ -Dio.netty.leakDetection.level=disabled"
+            \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
+            \ -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         image: "example.com/node:2"
         livenessProbe:
           failureThreshold: 6

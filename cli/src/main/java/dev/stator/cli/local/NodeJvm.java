@@ -1,9 +1,11 @@
 package dev.stator.cli.local;
 
+import dev.stator.operator.desired.NodeCollector;
 import dev.stator.operator.desired.NodeJavaOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Composes the command line of a node process, which runs in the program's directory. The JVM options here are tuned
@@ -19,34 +21,42 @@ final class NodeJvm {
 
     private static final int FEW_NODES_MAX = 32;
 
+    /** Overrides other options where many nodes share the memory and the processors. */
+    private static final List<String> AMONG_MANY =
+            List.of("-Xms40m", "-XX:-UseTransparentHugePages", "-XX:TieredStopAtLevel=1");
+
     private NodeJvm() {}
 
+    /** @param nodes the number of the store's nodes */
     static List<String> command(
-            Path java, ProgramCopy program, int maxValueBytes, List<String> extraOptions, Path properties)
-            throws Failure {
+            Path java, ProgramCopy program, int maxValueBytes, int nodes, List<String> userOptions, Path properties) {
+        boolean isAmongMany = nodes > FEW_NODES_MAX;
         List<String> command = new ArrayList<>();
         command.add(java.toString());
         command.addAll(memory(maxValueBytes));
         command.addAll(List.of(
                 "-Xms80m", // three idle nodes fit in a GiB
-                "-Xmn64m",
                 "-Xss512k",
-                "-XX:+UseSerialGC", // the heap is small, and all nodes share few cores
                 "-Xshare:auto",
                 "--enable-native-access=ALL-UNNAMED"));
+        command.addAll((isAmongMany ? NodeCollector.LOCAL_AMONG_MANY : NodeCollector.LOCAL).options(userOptions));
         command.addAll(NodeJavaOptions.COMMON);
         command.addAll(program.javaOptions(program.nodeJars(), "node.jsa"));
-        command.addAll(extraOptions);
+        if (isAmongMany) {
+            command.addAll(AMONG_MANY);
+        }
+        command.addAll(userOptions);
         command.add(MAIN);
         command.add(properties.toString());
         return command;
     }
 
-    /** Options that override those of {@link #command} where so many nodes share the memory and the processors. */
-    static List<String> amongMany(int nodes) {
-        return nodes <= FEW_NODES_MAX
-                ? List.of()
-                : List.of("-Xms40m", "-Xmn24m", "-XX:-UseTransparentHugePages", "-XX:TieredStopAtLevel=1");
+    /**
+     * Limits the arenas of glibc's malloc, unless the user has. The default is eight for each core of the machine, and
+     * each keeps memory that RocksDB has freed. The node's image sets the same limit.
+     */
+    static void limitMallocArenas(Map<String, String> environment) {
+        environment.putIfAbsent("MALLOC_ARENA_MAX", "4");
     }
 
     /** Memory grows with maxValueBytes: a node must hold several of its largest values at a time. */

@@ -266,13 +266,12 @@ final class NodeProcesses {
 
     private ProcessHandle launch(String node) throws Failure {
         Path log = directory.nodeLog(node);
-        List<String> extraOptions = new ArrayList<>(NodeJvm.amongMany(names.size()));
-        extraOptions.addAll(options.javaOptions(StartOptions.NODE_JAVA_OPTS));
         List<String> command = NodeJvm.command(
                 options.java(),
                 program,
                 store.getSpec().limits().maxValueBytes(),
-                extraOptions,
+                names.size(),
+                options.javaOptions(StartOptions.NODE_JAVA_OPTS),
                 directory.nodeConfig(node).toAbsolutePath());
         try {
             Files.createDirectories(log.getParent());
@@ -284,8 +283,9 @@ final class NodeProcesses {
             if (written.isEmpty()) { // the node's whole directory was deleted
                 Documents.write(file, config);
             }
-            ProcessHandle process = new ProcessBuilder(command)
-                    .directory(program.directory().toFile())
+            ProcessBuilder builder = new ProcessBuilder(command);
+            NodeJvm.limitMallocArenas(builder.environment());
+            ProcessHandle process = builder.directory(program.directory().toFile())
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

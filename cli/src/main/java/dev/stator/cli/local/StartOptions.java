@@ -1,7 +1,7 @@
 package dev.stator.cli.local;
 
+import dev.stator.operator.desired.NodeJavaOptions;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,9 +36,7 @@ public record StartOptions(Path java, List<Path> classPath, Map<String, String> 
 
     /** Splits the value of a variable into JVM options; empty where it is not set. */
     public List<String> javaOptions(String variable) {
-        return Arrays.stream(environment.getOrDefault(variable, "").split("\\s+", -1))
-                .filter(word -> !word.isEmpty())
-                .toList();
+        return NodeJavaOptions.split(environment.getOrDefault(variable, ""));
     }
 
     /** Returns the configuration keys that environment variables set. */

@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the environment of a node's container: one variable per key of the node's configuration. */
@@ -26,7 +28,18 @@ final class NodeEnvironment {
     /** The hint limit of nodes whose environment sets none. */
     private static final long HINT_BYTES_DEFAULT = 2L << 30;
 
+    /** The variable with the user's options of the JVM. Java reads it first, so {@link #JAVA_OPTIONS} overrides it. */
+    static final String USER_JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
+
     private static final String JAVA_OPTIONS = "JDK_JAVA_OPTIONS";
+    private static final String SHARDS = "STATOR_SHARDS";
+
+    /**
+     * Lets the JVM count the requested processors, where it would count all of the host's. The threads of the
+     * collector, the compiler and RocksDB follow that count, in nodes of every release. Kubelet fills in the variable,
+     * and the JVM ignores the 0 of a pod without a request.
+     */
+    private static final String PROCESSORS = "-XX:ActiveProcessorCount=$(" + SHARDS + ")";
 
     /** Not a variable of the node, since older nodes refuse to start with one that they do not know. */
     private static final String NAMESPACE = "POD_NAMESPACE";
@@ -43,7 +56,8 @@ final class NodeEnvironment {
 
     private NodeEnvironment() {}
 
-    static List<EnvVar> of(KeyValueStore store, String clusterId, NodeMemory memory) {
+    /** @param userOptions the value of {@link #USER_JAVA_OPTIONS}; empty if the pod has none, or only refers to one */
+    static List<EnvVar> of(KeyValueStore store, String clusterId, NodeMemory memory, String userOptions) {
         Names names = Names.of(store);
         KeyValueStoreSpec spec = store.getSpec();
         NodeEnvironment environment = new NodeEnvironment();
@@ -77,7 +91,7 @@ final class NodeEnvironment {
         environment.add("STATOR_INTERNODE_CERTIFICATE", INTERNODE + "/tls.crt");
         environment.add("STATOR_INTERNODE_KEY", INTERNODE + "/tls.key");
         environment.add("STATOR_INTERNODE_CA", INTERNODE + "/ca.crt");
-        environment.add(JAVA_OPTIONS, memory.javaOptions());
+        environment.add(JAVA_OPTIONS, javaOptions(memory, NodeJavaOptions.split(userOptions)));
         return List.copyOf(environment.variables);
     }
 
@@ -113,13 +127,26 @@ final class NodeEnvironment {
         return next;
     }
 
+    /** Leaves out the settings of the collector and the processors that would override the user's. */
+    private static String javaOptions(NodeMemory memory, List<String> userOptions) {
+        Set<String> given =
+                userOptions.stream().map(NodeEnvironment::optionName).collect(Collectors.toSet());
+        Stream<String> defaults = Stream.concat(memory.collector().options(userOptions).stream(), Stream.of(PROCESSORS))
+                .filter(option -> !given.contains(optionName(option)));
+        return Stream.concat(Stream.of(memory.javaOptions()), defaults).collect(Collectors.joining(" "));
+    }
+
+    private static String optionName(String option) {
+        return option.replaceFirst("^-XX:[+-]?", "").replaceFirst("=.*", "");
+    }
+
     /**
      * Sets one shard per processor in the container's request, rounded up. Without a request it is 0, and the node
      * chooses.
      */
     private void shards() {
         variables.add(new EnvVarBuilder()
-                .withName("STATOR_SHARDS")
+                .withName(SHARDS)
                 .withNewValueFrom()
                 .withNewResourceFieldRef()
                 .withResource("requests.cpu")

@@ -1,9 +1,11 @@
 package dev.stator.operator.desired;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * Options of a node's JVM, for a pod and for a process on a machine with others.
+ * Options of a node's JVM, for a pod and for a process on a machine with others. {@link NodeCollector} has those of
+ * the garbage collector.
  *
  * <p>The optimizing compiler waits until code runs often. Otherwise a starting node compiles code that runs only once,
  * and several nodes may share few cores. The compiler also inlines less and does not optimize loops as much: with its
@@ -40,6 +42,13 @@ public final class NodeJavaOptions {
     private static final int HEAP_PER_MEBIBYTE = 26;
 
     private NodeJavaOptions() {}
+
+    /** Splits the value of a variable into options. */
+    public static List<String> split(String options) {
+        return Arrays.stream(options.split("\\s+", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
 
     /**
      * Returns the heap of a node without other settings. One key with as many large values as are allowed side by side

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 record NodeMemory(long heapBytesMax, boolean hasLimit) {
     private static final long MIB = 1 << 20;
     private static final int HEAP_PERCENT = 40;
-    private static final long SERIAL_BELOW_BYTES = 1024 * MIB;
+
+    /** Only a memory limit below 640 MiB gives a smaller heap. */
+    private static final long SMALL_BELOW_BYTES = 256 * MIB;
 
     /** @param maxValueBytes the store's limit on values */
     static NodeMemory of(@Nullable NodeResources resources, int maxValueBytes) {
@@ -49,10 +51,11 @@ record NodeMemory(long heapBytesMax, boolean hasLimit) {
             options.append(" -XX:ErgoHeapSizeLimit=").append(heapBytesMax / MIB).append("m");
         }
         options.append(" -Xss512k");
-        if (heapBytesMax < SERIAL_BELOW_BYTES) {
-            options.append(" -XX:+UseSerialGC"); // parallel threads do not help a small heap on few cores
-        }
         options.append(" ").append(String.join(" ", NodeJavaOptions.COMMON));
         return options.toString();
+    }
+
+    NodeCollector collector() {
+        return heapBytesMax < SMALL_BELOW_BYTES ? NodeCollector.SMALL_POD : NodeCollector.POD;
     }
 }

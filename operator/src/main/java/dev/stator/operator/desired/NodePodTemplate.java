@@ -196,11 +196,15 @@ final class NodePodTemplate {
     private Container container(String clusterId, String image) {
         NodeMemory memory =
                 NodeMemory.of(pool.resources(), store.getSpec().limits().maxValueBytes());
+        String userOptions = Optional.ofNullable(pool.template())
+                .map(PodSettings::patch)
+                .map(patch -> PodPatch.nodeVariable(patch, NodeEnvironment.USER_JAVA_OPTIONS))
+                .orElse("");
         return new ContainerBuilder()
                 .withName("node")
                 .withImage(image)
                 .withTerminationMessagePolicy("FallbackToLogsOnError") // status and events can show why the node ended
-                .withEnv(NodeEnvironment.of(store, clusterId, memory))
+                .withEnv(NodeEnvironment.of(store, clusterId, memory, userOptions))
                 .withPorts(port("https", Names.HTTPS), port("internode", Names.INTERNODE), port("admin", Names.ADMIN))
                 .withResources(resources())
                 .withStartupProbe(probe("/healthz", 1, START_SECONDS_MAX))

@@ -97,6 +97,13 @@ public final class PodPatch {
         return patched;
     }
 
+    /** Returns the value that a patch gives a variable of the node's container; empty if it gives none. */
+    static String nodeVariable(JsonNode patch, String name) {
+        return item(container(patch, NODE).path("env"), "name", name)
+                .path("value")
+                .asText("");
+    }
+
     private static PodTemplateSpec read(JsonNode template) {
         try {
             return STRICT.treeToValue(template, PodTemplateSpec.class);

@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a store's StatefulSets, Services and PodDisruptionBudget. */
@@ -324,7 +325,12 @@ public final class StoreObjects {
                 : new NodeResources(
                         node.getResources().getLimits(), node.getResources().getRequests());
         NodeMemory memory = NodeMemory.of(resources, store.getSpec().limits().maxValueBytes());
-        List<EnvVar> environment = new ArrayList<>(NodeEnvironment.of(store, clusterId, memory));
+        String userOptions = node.getEnv().stream()
+                .filter(variable -> variable.getName().equals(NodeEnvironment.USER_JAVA_OPTIONS))
+                .flatMap(variable -> Stream.ofNullable(variable.getValue()))
+                .findFirst()
+                .orElse("");
+        List<EnvVar> environment = new ArrayList<>(NodeEnvironment.of(store, clusterId, memory, userOptions));
         node.getEnv().stream()
                 .filter(variable -> !NodeEnvironment.isOwn(variable.getName()))
                 .forEach(environment::add);

@@ -48,6 +48,38 @@ class PodPatchTest {
         assertThat(node.getReadinessProbe()).isEqualTo(before.getReadinessProbe());
     }
 
+    @Test
+    void jvmCountsTheRequestedProcessors() {
+        List<EnvVar> variables =
+                pod("{}", Platform.DEFAULT, Map.of()).getContainers().get(0).getEnv();
+
+        // Kubelet fills in only variables that come earlier.
+        assertThat(variables).extracting(EnvVar::getName).containsSubsequence("STATOR_SHARDS", "JDK_JAVA_OPTIONS");
+        assertThat(javaOptionsBeside("value: -Xlog:gc")).contains("-XX:ActiveProcessorCount=$(STATOR_SHARDS)");
+    }
+
+    @Test
+    void operatorLeavesOutJavaOptionsThatWouldOverrideTheUsers() {
+        assertThat(javaOptionsBeside("value: '-Xlog:gc -XX:+UseParallelGC'"))
+                .doesNotContain("MaxGCPauseMillis")
+                .contains("ActiveProcessorCount");
+        assertThat(javaOptionsBeside("value: '-XX:MaxGCPauseMillis=5 -XX:ActiveProcessorCount=8'"))
+                .doesNotContain("MaxGCPauseMillis", "ActiveProcessorCount")
+                .contains("AlwaysActAsServerClassMachine");
+        assertThat(javaOptionsBeside("valueFrom: {configMapKeyRef: {name: java, key: options}}"))
+                .isEqualTo(javaOptionsBeside("value: -Xlog:gc"));
+    }
+
+    private String javaOptionsBeside(String userOptions) {
+        String variable = "{name: JAVA_TOOL_OPTIONS, " + userOptions + "}";
+        String template = "{patch: {spec: {containers: [{name: node, env: [" + variable + "]}]}}}";
+        return pod(template, Platform.DEFAULT, Map.of()).getContainers().get(0).getEnv().stream()
+                .filter(own -> own.getName().equals("JDK_JAVA_OPTIONS"))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
