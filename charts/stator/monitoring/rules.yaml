@@ -54,6 +54,14 @@ groups:
     annotations:
       summary: Tombstone purges of store {{ $labels.namespace }}/{{ $labels.store }} wait for member {{ $labels.member }}.
       runbook: docs/OPERATIONS.md#anti-entropy-and-tombstones
+  - alert: StatorLongPauses
+    # Pauses above 200 ms recur. A single one leaves the window before the alert fires.
+    expr: max by (namespace, store, pod) (max_over_time(stator_gc_pause_max_seconds[5m])) > 0.2
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: The garbage collector repeatedly pauses node {{ $labels.pod }}, for up to {{ $value | humanizeDuration }}.
+      runbook: docs/OPERATIONS.md#long-pauses
   - alert: StatorLinkBehind
     expr: max by (namespace, store, link) (stator_link_lag_seconds) > 600
     for: 1m

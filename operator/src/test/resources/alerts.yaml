@@ -181,6 +181,25 @@ tests:
       exp_annotations:
         summary: Writes of store shop/orders have waited 15m 0s for us.
         runbook: docs/OPERATIONS.md#a-link-that-is-behind
+- name: pauses that recur
+  interval: 1m
+  input_series:
+  - series: stator_gc_pause_max_seconds{namespace="shop", store="cart", pod="cart-std-0"} # a single long pause
+    values: 0.02x10 0.9 0.9 0.02x20
+  - series: stator_gc_pause_max_seconds{namespace="shop", store="cart", pod="cart-std-1"}
+    values: 0.5 0.02x2 0.5 0.02x2 0.5 0.02x2 0.5 0.02x2 0.5 0.02x2
+  alert_rule_test:
+  - alertname: StatorLongPauses
+    eval_time: 14m
+  - alertname: StatorLongPauses
+    eval_time: 16m
+    exp_alerts:
+    - exp_labels: {namespace: shop, store: cart, pod: cart-std-1, severity: warning}
+      exp_annotations:
+        summary: The garbage collector repeatedly pauses node cart-std-1, for up to 500ms.
+        runbook: docs/OPERATIONS.md#long-pauses
+  - alertname: StatorLongPauses
+    eval_time: 27m
 - name: a backup that is overdue
   interval: 1m
   input_series:

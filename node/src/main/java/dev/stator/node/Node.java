@@ -93,6 +93,7 @@ final class Node {
         directory = DataDirectory.open(config.data(), config.settings());
         CollectorRegistry registry = new CollectorRegistry();
         DefaultExports.register(registry);
+        GcPauses.ofThisProcess().register(registry);
         PrometheusTelemetry telemetry = new PrometheusTelemetry(registry);
         TlsContexts tls = new TlsContexts(
                 Optional.of(PemFiles.ofServer(config.httpCertificate(), config.httpKey())),

@@ -47,7 +47,7 @@ class MonitoringTest {
             runbooks.add(alert.at("/annotations/runbook").asText());
         }
 
-        assertThat(runbooks).hasSize(8).isSubsetOf(headings);
+        assertThat(runbooks).hasSize(9).isSubsetOf(headings);
     }
 
     @Test
