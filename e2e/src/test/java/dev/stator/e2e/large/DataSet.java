@@ -7,14 +7,14 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /** The keys of a store. Each key has a number, from which its name and its incompressible value follow. */
-record DataSet(long keys, int valueBytes, int partitions) {
+public record DataSet(long keys, int valueBytes, int partitions) {
     /** How many keys a node or a region misses. Their numbers follow those of the loaded keys. */
     static final int MISSED_KEYS = 2_000;
 
     private static final long KEYS_MAX = 1_000_000_000L;
     private static final int VALUE_BYTES_MAX = 1 << 20;
 
-    DataSet {
+    public DataSet {
         if (keys < MISSED_KEYS || keys > KEYS_MAX) {
             throw new IllegalArgumentException("--keys must be " + MISSED_KEYS + " to " + KEYS_MAX + ", not " + keys);
         }
@@ -26,11 +26,11 @@ record DataSet(long keys, int valueBytes, int partitions) {
         }
     }
 
-    String name() {
+    public String name() {
         return keys + "x" + valueBytes + "-p" + partitions;
     }
 
-    Key key(long number) {
+    public Key key(long number) {
         return Key.of(keyName(number));
     }
 
@@ -40,7 +40,7 @@ record DataSet(long keys, int valueBytes, int partitions) {
         return name.substring(0, name.length() - 1);
     }
 
-    byte[] value(long number) {
+    public byte[] value(long number) {
         byte[] value = new byte[valueBytes];
         new SplittableRandom(number).nextBytes(value);
         return value;
@@ -70,7 +70,7 @@ record DataSet(long keys, int valueBytes, int partitions) {
                 """.formatted(partitions, nodes);
     }
 
-    private static String keyName(long number) {
+    public static String keyName(long number) {
         return "key-" + Long.toString(10 * KEYS_MAX + number).substring(1);
     }
 }

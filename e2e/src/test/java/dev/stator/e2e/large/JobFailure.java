@@ -1,8 +1,8 @@
 package dev.stator.e2e.large;
 
 /** Tells that a job has no valid result. */
-final class JobFailure extends RuntimeException {
-    JobFailure(String message) {
+public final class JobFailure extends RuntimeException {
+    public JobFailure(String message) {
         super(message);
     }
 

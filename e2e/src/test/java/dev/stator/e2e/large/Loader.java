@@ -3,19 +3,20 @@ package dev.stator.e2e.large;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 
 /** Puts keys as fast as the store takes them. A put that fails is counted and sent again, so no key is missing. */
-final class Loader {
+public final class Loader {
     private static final int IN_FLIGHT_MAX = 128;
     private static final int IN_FLIGHT_BYTES_MAX = 2 << 20;
     private static final Duration STALL_MAX = Duration.ofMinutes(5);
     private static final long RETRY_MILLIS = 10;
 
-    private final StatorClient client;
-    private final DataSet data;
+    private final LongFunction<CompletionStage<Integer>> put;
     private final int inFlightMax;
     private final Semaphore free;
     private final ConcurrentLinkedQueue<Long> again = new ConcurrentLinkedQueue<>();
@@ -25,14 +26,18 @@ final class Loader {
     private volatile String lastFailure = "";
 
     Loader(StatorClient client, DataSet data) {
-        this.client = client;
-        this.data = data;
+        this(number -> client.put(data.key(number), data.value(number)).thenApply(Loader::attempts), data);
+    }
+
+    /** @param put writes the key of a number, and completes with the count of its attempts or exceptionally */
+    public Loader(LongFunction<CompletionStage<Integer>> put, DataSet data) {
+        this.put = put;
         this.inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / data.valueBytes());
         this.free = new Semaphore(inFlightMax);
     }
 
     /** Returns when all these keys are acknowledged. The client's timeout bounds each put. */
-    void put(long first, long count) throws InterruptedException {
+    public void put(long first, long count) throws InterruptedException {
         writtenAt = System.nanoTime();
         for (long number = first; number < first + count; number++) {
             send(number);
@@ -46,13 +51,20 @@ final class Loader {
     }
 
     /** Returns how many puts have failed, after all attempts of the client. */
-    long failed() {
+    public long failed() {
         return failed.get();
     }
 
     /** Returns how many puts have succeeded, but may have been carried out twice. */
     long retried() {
         return retried.get();
+    }
+
+    private static int attempts(WriteResult result) {
+        if (result instanceof WriteResult.Written written) {
+            return written.attempts();
+        }
+        throw new JobFailure(result.toString());
     }
 
     private void repeatFailed() throws InterruptedException {
@@ -67,12 +79,12 @@ final class Loader {
 
     private void send(long number) throws InterruptedException {
         free.acquire();
-        var unused = client.put(data.key(number), data.value(number)).whenComplete((result, failure) -> {
-            if (result instanceof WriteResult.Written written) {
+        var unused = put.apply(number).whenComplete((attempts, failure) -> {
+            if (failure == null) {
                 writtenAt = System.nanoTime();
-                retried.addAndGet(written.attempts() > 1 ? 1 : 0);
+                retried.addAndGet(attempts > 1 ? 1 : 0);
             } else {
-                lastFailure = String.valueOf(failure == null ? result : failure);
+                lastFailure = String.valueOf(failure.getMessage());
                 if (Long.bitCount(failed.incrementAndGet()) == 1) {
                     Progress.say("%d puts have failed, the last with %s", failed.get(), lastFailure);
                 }

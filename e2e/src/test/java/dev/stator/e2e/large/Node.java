@@ -9,7 +9,7 @@ import java.io.IOException;
  *
  * @param pid 0 while the node has no process
  */
-record Node(String name, long pid, String url, String admin) {
+public record Node(String name, long pid, String url, String admin) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns an empty object if the node does not answer. */

@@ -6,13 +6,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** What one process has used since its start, and the memory that it holds, from {@code /proc}. */
-record ProcessUsage(double cpuSeconds, long readBytes, long writtenBytes, long residentBytes, long residentBytesMax) {
+public record ProcessUsage(
+        double cpuSeconds, long readBytes, long writtenBytes, long residentBytes, long residentBytesMax) {
     static final ProcessUsage NONE = new ProcessUsage(0, 0, 0, 0, 0);
 
     private static final double TICKS_PER_SECOND = 100;
 
     /** Returns empty if the process has ended. */
-    static Optional<ProcessUsage> of(long pid) {
+    public static Optional<ProcessUsage> of(long pid) {
         Path directory = Path.of("/proc", Long.toString(pid));
         try {
             return Optional.of(parse(

@@ -16,23 +16,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
-/** One local store in a {@link Workspace}, driven by the {@code stator} command. */
-final class Store {
+/** One local store, driven by the {@code stator} command. */
+public final class Store {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NODES = 3;
 
     /** A pause between two compactions is shorter than this. */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
-    private final Run run;
-    private final Workspace workspace;
+    private final Commands commands;
+    private final List<String> launcher;
+    private final IntFunction<String> manifestOfNodes;
     private final Path directory;
 
-    Store(Run run, Workspace workspace, Path directory) {
-        this.run = run;
-        this.workspace = workspace;
+    /**
+     * @param launcher the words that run the {@code stator} command
+     * @param manifestOfNodes returns the manifest for a number of nodes
+     */
+    public Store(Commands commands, List<String> launcher, IntFunction<String> manifestOfNodes, Path directory) {
+        this.commands = commands;
+        this.launcher = List.copyOf(launcher);
+        this.manifestOfNodes = manifestOfNodes;
         this.directory = directory;
     }
 
@@ -40,7 +47,7 @@ final class Store {
         return directory;
     }
 
-    void up() throws IOException, InterruptedException {
+    public void up() throws IOException, InterruptedException {
         command("up", "--detach", "-f", manifest(NODES)).await();
     }
 
@@ -59,12 +66,13 @@ final class Store {
     }
 
     Subprocess command(String... words) throws IOException {
-        List<String> all = new ArrayList<>(List.of(words));
+        List<String> all = new ArrayList<>(launcher);
+        all.addAll(List.of(words));
         all.addAll(List.of("--data", directory.toString()));
-        return workspace.stator(all);
+        return commands.start(all);
     }
 
-    List<Node> nodes() throws IOException {
+    public List<Node> nodes() throws IOException {
         List<Node> nodes = new ArrayList<>();
         for (JsonNode node : file("cluster.json").path("nodes")) {
             nodes.add(new Node(
@@ -77,7 +85,7 @@ final class Store {
     }
 
     /** Opens a client whose callbacks must not block. */
-    StatorClient client() throws IOException {
+    public StatorClient client() throws IOException {
         return client(nodes(), true);
     }
 
@@ -96,10 +104,10 @@ final class Store {
     }
 
     /** Waits until no node compacts, compares or builds an index, and has not for a moment. */
-    void settle() throws IOException, InterruptedException {
+    public void settle() throws IOException, InterruptedException {
         long begun = System.nanoTime();
         AtomicLong busy = new AtomicLong(begun);
-        run.waiting().until(directory.getFileName() + " to settle", () -> {
+        commands.waiting().until(directory.getFileName() + " to settle", () -> {
             Optional<String> work = firstOf(Metrics::work);
             if (work.isPresent()) {
                 busy.set(System.nanoTime());
@@ -115,22 +123,14 @@ final class Store {
     }
 
     /** Returns the living supervisor and nodes. A pid counts only if its command names this directory. */
-    List<ProcessHandle> processes() throws IOException {
+    public List<ProcessHandle> processes() throws IOException {
         return LongStream.concat(
                         LongStream.of(file("supervisor.json").path("pid").asLong()),
                         nodes().stream().mapToLong(Node::pid))
-                .filter(this::runsHere)
+                .filter(pid -> Commands.names(pid, directory))
                 .mapToObj(ProcessHandle::of)
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    private boolean runsHere(long pid) {
-        try {
-            return Files.readString(Path.of("/proc/" + pid + "/cmdline")).contains(directory.toString());
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private Optional<String> firstOf(BiFunction<Metrics, Integer, Optional<String>> question) throws IOException {
@@ -154,7 +154,7 @@ final class Store {
 
     private String manifest(int nodes) throws IOException {
         Path file = directory.resolveSibling(nodes + "-nodes.yaml");
-        return Files.writeString(file, run.data().manifest(nodes)).toString();
+        return Files.writeString(file, manifestOfNodes.apply(nodes)).toString();
     }
 
     private JsonNode file(String name) throws IOException {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** A command that runs, with the file that gets its output. */
-record Subprocess(List<String> words, Process process, Path output, Waiting waiting) {
+public record Subprocess(List<String> words, Process process, Path output, Waiting waiting) {
     /** Waits for the end of the command, which must succeed. */
-    void await() throws IOException, InterruptedException {
+    public void await() throws IOException, InterruptedException {
         waiting.until("'" + String.join(" ", words) + "'", this::obstacle);
     }
 

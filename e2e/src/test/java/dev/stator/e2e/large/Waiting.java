@@ -6,29 +6,29 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Waits for conditions, each for {@code limit} at most, and tells now and then what is missing. */
-record Waiting(Duration limit) {
+public record Waiting(Duration limit) {
     private static final long POLL_MILLIS_MIN = 100;
     private static final long POLL_MILLIS_MAX = 1_000;
     private static final long PROGRESS_MILLIS = 30_000;
 
     /** Something to wait for. */
-    interface Condition {
+    public interface Condition {
         /** Returns what is still missing; empty if the condition holds. */
         Optional<String> obstacle() throws IOException, InterruptedException;
     }
 
-    Waiting {
+    public Waiting {
         if (limit.isNegative() || limit.isZero()) {
             throw new IllegalArgumentException("--wait-minutes must be 1 or more");
         }
     }
 
-    static Optional<String> unless(boolean holds, String obstacle) {
+    public static Optional<String> unless(boolean holds, String obstacle) {
         return holds ? Optional.empty() : Optional.of(obstacle);
     }
 
     /** Asks more rarely as time passes, since each question costs the nodes work that is measured. */
-    void until(String what, Condition condition) throws IOException, InterruptedException {
+    public void until(String what, Condition condition) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         long told = 0;
         for (Optional<String> obstacle = condition.obstacle(); obstacle.isPresent(); obstacle = condition.obstacle()) {

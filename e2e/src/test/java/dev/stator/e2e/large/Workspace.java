@@ -1,14 +1,11 @@
 package dev.stator.e2e.large;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -19,13 +16,11 @@ import java.util.stream.Stream;
  * ports, so several runs can use the same kept stores at once.
  */
 final class Workspace implements AutoCloseable {
-    private static final long EXIT_SECONDS = 30;
-
     private final Run run;
     private final String job;
     private final Path directory;
     private final List<Store> stores = new ArrayList<>();
-    private final List<Process> commands = new ArrayList<>();
+    private final Commands commands;
     private boolean isKept;
     private boolean isClosed;
 
@@ -34,6 +29,7 @@ final class Workspace implements AutoCloseable {
         this.job = job;
         this.directory = Files.createTempDirectory(
                 Files.createDirectories(run.directory()).toRealPath(), job + "-");
+        this.commands = new Commands(directory, run.waiting());
     }
 
     static Workspace open(Run run, String job) throws IOException {
@@ -48,7 +44,8 @@ final class Workspace implements AutoCloseable {
 
     /** Returns a store that has no directory yet. */
     synchronized Store empty(String name) {
-        Store store = new Store(run, this, directory.resolve(name));
+        Store store =
+                new Store(commands, List.of(run.launcher().toString()), run.data()::manifest, directory.resolve(name));
         stores.add(store);
         return store;
     }
@@ -89,18 +86,8 @@ final class Workspace implements AutoCloseable {
                 .toList());
     }
 
-    /** Starts a command in a session of its own. Ctrl-C does not end it, so its children can still be found. */
-    synchronized Subprocess start(List<String> words) throws IOException {
-        requireOpen();
-        Path output = directory.resolve("command-" + commands.size() + ".log");
-        Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of("setsid"), words.stream()).toList())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        commands.add(process);
-        return new Subprocess(words, process, output, run.waiting());
+    Subprocess start(List<String> words) throws IOException {
+        return commands.start(words);
     }
 
     @Override
@@ -133,20 +120,12 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Kills parents before their children, so that no supervisor starts a node again. */
     private void killAll() throws IOException {
-        List<ProcessHandle> parents = new ArrayList<>();
-        commands.stream().filter(Process::isAlive).map(Process::toHandle).forEach(parents::add);
+        List<ProcessHandle> parents = new ArrayList<>(commands.close());
         for (Store store : stores) {
             parents.addAll(store.processes());
         }
-        List<ProcessHandle> all = Stream.concat(
-                        parents.stream(), parents.stream().flatMap(ProcessHandle::descendants))
-                .toList();
-        all.forEach(ProcessHandle::destroyForcibly);
-        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, EXIT_SECONDS, TimeUnit.SECONDS)
-                .join();
+        Commands.kill(parents);
     }
 
     private void saveLogs() throws IOException {
