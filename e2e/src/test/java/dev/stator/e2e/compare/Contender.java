@@ -1,0 +1,174 @@
+package dev.stator.e2e.compare;
+
+import dev.stator.e2e.large.Commands;
+import dev.stator.e2e.large.DataSet;
+import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.Loader;
+import dev.stator.e2e.large.Progress;
+import dev.stator.e2e.large.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One system of the comparison, and its directory. Three files there let a later run continue: {@code started} has the
+ * settings of the running nodes, {@code loaded} the data set and how many of its keys are written, and {@code warm} the
+ * pids of the nodes that became flat.
+ */
+final class Contender {
+    private static final long LOAD_STEP_KEYS = 50_000;
+    private static final long QUIET_MILLIS = 1_000;
+
+    /** Three idle nodes use less than this share of a core, and a flush or a compaction uses more. */
+    private static final double QUIET_CORES = 0.15;
+
+    private final SystemSpec spec;
+    private final DataSet data;
+    private final Path directory;
+    private final Commands commands;
+    private final Servers servers;
+    private List<Long> pids = List.of();
+    private @Nullable Client client;
+    private volatile boolean isStartedHere;
+    private volatile boolean isLoaded;
+
+    Contender(SystemSpec spec, DataSet data, Path parent, Waiting waiting) throws IOException {
+        this.spec = spec;
+        this.data = data;
+        this.directory = Files.createDirectories(parent.resolve(spec.name()));
+        this.commands = new Commands(directory, waiting);
+        this.servers = spec.isCassandra()
+                ? new CassandraServers(spec, commands, directory)
+                : new StatorServers(spec, data, commands, directory);
+    }
+
+    /** Returns whether a run has started a system in this directory. */
+    static boolean livesIn(Path directory) {
+        return Files.exists(directory.resolve("started"));
+    }
+
+    String name() {
+        return spec.name();
+    }
+
+    String description() {
+        return spec.description();
+    }
+
+    List<Long> pids() {
+        return pids;
+    }
+
+    /** Refuses a directory whose data or running nodes differ from what this run asks for. */
+    void requireMatch(boolean restarts) throws IOException {
+        String loaded = note("loaded");
+        if (!loaded.isEmpty() && !loaded.startsWith(data.name() + " ")) {
+            throw new JobFailure(directory + " has the data set " + loaded.split(" ", -1)[0] + ", not " + data.name()
+                    + "; give the same --keys, --value-bytes and --partitions, or another --dir");
+        }
+        if (!restarts && !servers.processes().isEmpty() && !note("started").equals(description())) {
+            throw new JobFailure(name() + " runs with other settings (" + note("started") + "); give those, or add"
+                    + " --restart " + name());
+        }
+    }
+
+    /** Starts the nodes unless all of them run, and loads the missing keys. It prefers their {@link Compilers}. */
+    void prepare(boolean restarts) throws IOException, InterruptedException {
+        if (restarts || servers.nodePids().size() < Servers.NODES) {
+            stop();
+            Progress.say("starting %s: %s", name(), description());
+            isStartedHere = true;
+            Files.writeString(directory.resolve("started"), description());
+            servers.start();
+        } else {
+            Progress.say("%s runs already", name());
+        }
+        pids = servers.nodePids();
+        if (!new Compilers(pids).prefer()) {
+            Progress.say("the compiler threads of %s keep their priority, so it warms more slowly", name());
+        }
+        client = servers.connect();
+        load(client);
+        isLoaded = true;
+    }
+
+    boolean isWarm() throws IOException {
+        return note("warm").equals(pids.toString());
+    }
+
+    void markWarm() throws IOException {
+        Files.writeString(directory.resolve("warm"), pids.toString());
+    }
+
+    /** Sends requests, and does not wait for work that the nodes defer. */
+    Turn send(Workload workload, Pace pace, Duration length) throws IOException, InterruptedException {
+        CpuTimes before = CpuTimes.read(pids);
+        Generator.Answers answers = Generator.run(Objects.requireNonNull(client), data, workload, pace, length);
+        Turn turn = new Turn(answers, CpuTimes.read(pids).minus(before), 0);
+        if (answers.errors() > 0) {
+            Progress.say("%s had %,d errors, the last: %s", name(), answers.errors(), answers.lastError());
+        }
+        if (answers.served() == 0) {
+            throw new JobFailure(name() + " has served no request; see its logs in " + directory);
+        }
+        return turn;
+    }
+
+    /** Waits for a second in which the nodes are quiet, and returns their processor time before it, in seconds. */
+    double awaitQuiet() throws IOException, InterruptedException {
+        CpuTimes begun = CpuTimes.read(pids);
+        AtomicReference<CpuTimes> busyUntil = new AtomicReference<>(begun);
+        commands.waiting().until(name() + " to finish its background work", () -> {
+            CpuTimes before = CpuTimes.read(pids);
+            Thread.sleep(QUIET_MILLIS);
+            CpuTimes after = CpuTimes.read(pids);
+            double cores = (after.nodes() - before.nodes()) / (after.clock() - before.clock());
+            busyUntil.set(before);
+            return Waiting.unless(cores < QUIET_CORES, String.format(Locale.ROOT, "it uses %.2f cores", cores));
+        });
+        return Objects.requireNonNull(busyUntil.get()).minus(begun).nodes();
+    }
+
+    /** Stops the nodes if this run has started them, unless they are to be kept and are loaded. */
+    void leave(boolean keeps) throws IOException {
+        Commands.kill(commands.close());
+        if (isStartedHere && !(keeps && isLoaded)) {
+            stop();
+        } else if (!servers.processes().isEmpty()) {
+            Progress.say("%s keeps running in %s; --stop with the same --dir stops it", name(), directory);
+        }
+    }
+
+    void stop() throws IOException {
+        List<ProcessHandle> processes = servers.processes();
+        if (!processes.isEmpty()) {
+            Progress.say("stopping %s", name());
+            Commands.terminate(processes);
+        }
+    }
+
+    private void load(Client target) throws IOException, InterruptedException {
+        Loader loader =
+                new Loader(number -> target.write(number, data.value(number)).thenApply(done -> 1), data);
+        String loaded = note("loaded");
+        long first = loaded.isEmpty() ? 0 : Long.parseLong(loaded.split(" ", -1)[1]);
+        while (first < data.keys()) {
+            long count = Math.min(LOAD_STEP_KEYS, data.keys() - first);
+            loader.put(first, count);
+            first += count;
+            Files.writeString(directory.resolve("loaded"), data.name() + " " + first);
+            Progress.say("loading %s: %,d of %,d keys, %d puts repeated", name(), first, data.keys(), loader.failed());
+        }
+    }
+
+    private String note(String name) throws IOException {
+        Path file = directory.resolve(name);
+        return Files.exists(file) ? Files.readString(file) : "";
+    }
+}

@@ -1,0 +1,82 @@
+package dev.stator.e2e.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DecisionsTest {
+    @Test
+    void warmUpIsNotFlatBeforeEightPeriods() {
+        assertThat(WarmUp.isFlat(Collections.nCopies(7, 500.0))).isFalse();
+        assertThat(WarmUp.isFlat(Collections.nCopies(8, 500.0))).isTrue();
+    }
+
+    @Test
+    void warmUpIsNotFlatWhileSmallGainsAddUp() {
+        assertThat(WarmUp.isFlat(List.of(500.0, 495.0, 490.0, 485.0, 480.0, 475.0, 470.0, 465.0)))
+                .isFalse();
+    }
+
+    @Test
+    void oneCostlyPeriodDoesNotHideAGain() {
+        assertThat(WarmUp.isFlat(List.of(500.0, 500.0, 500.0, 500.0, 450.0, 450.0, 450.0, 900.0)))
+                .isFalse();
+    }
+
+    @Test
+    void warmUpIsFlatWhenOnlyEarlyPeriodsGain() {
+        assertThat(WarmUp.isFlat(List.of(900.0, 505.0, 495.0, 500.0, 510.0, 490.0, 500.0, 495.0, 505.0)))
+                .isTrue();
+    }
+
+    @Test
+    void requestAtAFixedRateIsDueAtItsTimeHoweverLateItIsSent() {
+        assertThat(Pace.fixed(3).dueNanos(3_000, Long.MAX_VALUE)).isEqualTo(1_000_000_000_000L);
+        assertThat(Pace.inFlight(64).dueNanos(3_000, 17)).isEqualTo(17);
+    }
+
+    @Test
+    void requestsThatWereDueAndNotSentAreCounted() {
+        assertThat(Pace.fixed(100).unsent(150, 2_000_000_000L)).isEqualTo(50);
+        assertThat(Pace.fixed(100).unsent(200, 2_000_000_000L)).isZero();
+        assertThat(Pace.inFlight(64).unsent(150, 2_000_000_000L)).isZero();
+    }
+
+    @Test
+    void rateIsANumberOrAShareOfTheHighestRate() {
+        assertThat(Rate.parse("600").pace(2_000)).isEqualTo(Pace.fixed(600));
+        assertThat(Rate.parse("33%").pace(2_000)).isEqualTo(Pace.fixed(660));
+        assertThatThrownBy(() -> Rate.parse("0")).hasMessageContaining("--rate must be");
+    }
+
+    @Test
+    void statorHasTheGuaranteesOfCassandraByDefault() {
+        SystemSpec system = SystemSpec.parse("stator", "1536m");
+
+        assertThat(system.isCassandra()).isFalse();
+        assertThat(system.description()).contains("Buffered, LastWriteWins").endsWith(", -Xmx1536m");
+    }
+
+    @Test
+    void optionsOfASystemMayHaveColonsCommasAndSpaces() {
+        SystemSpec system =
+                SystemSpec.parse("old:options=-Xlog:gc:gc.log:time,uptime -Da=b,heap=800m,java=/jdk/bin/java", "1g");
+
+        assertThat(system.javaOptions()).containsExactly("-Xmx800m", "-Xlog:gc:gc.log:time,uptime", "-Da=b");
+        assertThat(system.javaHome()).isEqualTo(Path.of("/jdk"));
+    }
+
+    @Test
+    void wrongSystemsAreRefused() {
+        assertThatThrownBy(() -> SystemSpec.parse("../a", "1g")).hasMessageContaining("needs a name");
+        assertThatThrownBy(() -> SystemSpec.parse("a:heap", "1g")).hasMessageContaining("KEY=VALUE");
+        assertThatThrownBy(() -> SystemSpec.parse("a:heap=1g,heap=2g", "1g")).hasMessageContaining("once");
+        assertThatThrownBy(() -> SystemSpec.parse("a:durability=No", "1g")).hasMessageContaining("Buffered or Fsync");
+        assertThatThrownBy(() -> SystemSpec.parse("cassandra:conflicts=Siblings", "1g"))
+                .hasMessageContaining("no setting 'conflicts'");
+    }
+}

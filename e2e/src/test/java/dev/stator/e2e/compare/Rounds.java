@@ -1,0 +1,107 @@
+package dev.stator.e2e.compare;
+
+import dev.stator.e2e.large.Progress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Lets the systems take turns, and prints a row of a Markdown table for each turn and for the sums. A turn ends when
+ * its system is quiet again, so that deferred work counts for that system and does not slow the next one.
+ */
+record Rounds(List<Contender> systems, int count, Duration length) {
+    private static final String ROW =
+            "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s | %12s | %6s | %6s |%n";
+
+    /** Returns the rate of the slowest system under each workload. */
+    Map<Workload, Double> run(String title, Map<Workload, Pace> paces) throws IOException, InterruptedException {
+        printHeader(title);
+        Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
+        for (int round = 1; round <= count; round++) {
+            for (Map.Entry<Workload, Pace> entry : paces.entrySet()) {
+                List<Turn> turns = takeTurns(round, entry.getKey(), entry.getValue());
+                print(Integer.toString(round), entry.getKey(), turns);
+                sums.merge(entry.getKey(), turns, Rounds::add);
+            }
+        }
+        printHeader(title + ", all rounds");
+        Map<Workload, Double> slowest = new LinkedHashMap<>();
+        sums.forEach((workload, turns) -> {
+            print("all", workload, turns);
+            slowest.put(
+                    workload, turns.stream().mapToDouble(Turn::perSecond).min().orElseThrow());
+        });
+        return slowest;
+    }
+
+    /** Each round begins with another system, so that no system always follows the same one. */
+    private List<Turn> takeTurns(int round, Workload workload, Pace pace) throws IOException, InterruptedException {
+        Map<Integer, Turn> turns = new TreeMap<>();
+        for (int place = 0; place < systems.size(); place++) {
+            int index = (round - 1 + place) % systems.size();
+            Contender system = systems.get(index);
+            Progress.say("round %d of %d: %s, %s, %s", round, count, system.name(), workload.name(), pace);
+            Turn turn = system.send(workload, pace, length);
+            turns.put(index, new Turn(turn.answers(), turn.cpu(), system.awaitQuiet()));
+        }
+        return List.copyOf(turns.values());
+    }
+
+    private static List<Turn> add(List<Turn> sums, List<Turn> turns) {
+        return IntStream.range(0, sums.size())
+                .mapToObj(index -> sums.get(index).plus(turns.get(index)))
+                .toList();
+    }
+
+    private static void printHeader(String title) {
+        String header = ROW.formatted(
+                "Round",
+                "Workload",
+                "System",
+                "Requests/s",
+                "CPU us",
+                "Ratio",
+                "Deferred us",
+                "p50 ms",
+                "p99 ms",
+                "p99.9 ms",
+                "Max ms",
+                "Errors",
+                "Generator us",
+                "Stolen",
+                "Others");
+        System.out.printf("%n%s%n%n%s%s", title, header, header.replaceAll("[^|\n]", "-"));
+    }
+
+    private void print(String round, Workload workload, List<Turn> turns) {
+        for (int index = 0; index < turns.size(); index++) {
+            Turn turn = turns.get(index);
+            System.out.printf(
+                    ROW,
+                    round,
+                    workload.name(),
+                    systems.get(index).name(),
+                    figure(0, turn.perSecond()),
+                    figure(0, turn.cpuMicros()),
+                    figure(2, turn.cpuMicros() / turns.get(0).cpuMicros()),
+                    figure(0, turn.microsEach(turn.deferredSeconds())),
+                    figure(1, turn.latencyMillis(50)),
+                    figure(1, turn.latencyMillis(99)),
+                    figure(1, turn.latencyMillis(99.9)),
+                    figure(1, turn.latencyMillis(100)),
+                    turn.answers().errors(),
+                    figure(0, turn.microsEach(turn.cpu().generator())),
+                    figure(2, turn.cpu().stolen() / turn.cpu().clock()),
+                    figure(2, turn.cpu().others() / turn.cpu().clock()));
+        }
+    }
+
+    private static String figure(int decimals, double value) {
+        return String.format(Locale.ROOT, "%,." + decimals + "f", value);
+    }
+}

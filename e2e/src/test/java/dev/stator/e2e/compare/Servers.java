@@ -1,0 +1,20 @@
+package dev.stator.e2e.compare;
+
+import java.io.IOException;
+import java.util.List;
+
+/** The three nodes of one system in their directory. An earlier run may have started them. */
+interface Servers {
+    int NODES = 3;
+
+    /** Starts the nodes on the data that they have, and returns when they serve. */
+    void start() throws IOException, InterruptedException;
+
+    /** Returns the pids of the living nodes, whose processor time is measured. */
+    List<Long> nodePids() throws IOException;
+
+    /** Returns all living processes, a supervisor before its nodes. */
+    List<ProcessHandle> processes() throws IOException;
+
+    Client connect() throws IOException;
+}

@@ -1,0 +1,101 @@
+package dev.stator.e2e.compare;
+
+import dev.stator.client.ReadResult;
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.Commands;
+import dev.stator.e2e.large.DataSet;
+import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.Node;
+import dev.stator.e2e.large.Store;
+import dev.stator.ring.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** A local store of {@code stator up}, called through the Java client over TLS. */
+final class StatorServers implements Servers {
+    private final Store store;
+
+    StatorServers(SystemSpec spec, DataSet data, Commands commands, Path directory) {
+        List<String> launcher = List.of(
+                "env",
+                "JAVA_HOME=" + spec.javaHome(),
+                "STATOR_NODE_JAVA_OPTS=" + String.join(" ", spec.javaOptions()),
+                spec.launcher().toString());
+        this.store = new Store(commands, launcher, nodes -> manifest(spec, data, nodes), directory.resolve("store"));
+    }
+
+    @Override
+    public void start() throws IOException, InterruptedException {
+        store.up();
+        store.settle();
+    }
+
+    @Override
+    public List<Long> nodePids() throws IOException {
+        List<Long> living = processes().stream().map(ProcessHandle::pid).toList();
+        return store.nodes().stream().map(Node::pid).filter(living::contains).toList();
+    }
+
+    @Override
+    public List<ProcessHandle> processes() throws IOException {
+        return store.processes();
+    }
+
+    @Override
+    public Client connect() throws IOException {
+        return new JavaClient(store.client());
+    }
+
+    private static String manifest(SystemSpec spec, DataSet data, int nodes) {
+        return """
+                apiVersion: stator.dev/v1alpha1
+                kind: KeyValueStore
+                metadata: {name: compare}
+                spec:
+                  replication: {factor: 3, readQuorum: 2, writeQuorum: 2}
+                  partitions: %d
+                  durability: %s
+                  conflictResolution: %s
+                  nodePools:
+                  - {name: std, replicas: %d, capacityWeight: 100, storage: {size: 1Ti}}
+                """.formatted(data.partitions(), spec.durability(), spec.conflicts(), nodes);
+    }
+
+    private record JavaClient(StatorClient client) implements Client {
+        @Override
+        public CompletionStage<Integer> readSize(long number) {
+            return client.get(Key.of(DataSet.keyName(number))).thenApply(JavaClient::size);
+        }
+
+        @Override
+        public CompletionStage<?> write(long number, byte[] value) {
+            return client.put(Key.of(DataSet.keyName(number)), value).thenAccept(result -> {
+                if (!(result instanceof WriteResult.Written)) {
+                    throw new JobFailure(result.toString());
+                }
+            });
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+
+        /** Concurrent puts may leave siblings, which must have one size. */
+        private static int size(ReadResult result) {
+            if (result instanceof ReadResult.Found found) {
+                return found.value().length;
+            }
+            if (result instanceof ReadResult.Siblings siblings) {
+                int size = siblings.versions().get(0).value().length;
+                if (siblings.versions().stream().allMatch(version -> version.value().length == size)) {
+                    return size;
+                }
+            }
+            throw new JobFailure(result.toString());
+        }
+    }
+}
