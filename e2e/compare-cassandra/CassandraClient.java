@@ -45,9 +45,10 @@ final class CassandraClient implements Client {
                 .build();
         define("CREATE KEYSPACE IF NOT EXISTS compare"
                 + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3}");
-        define("CREATE TABLE IF NOT EXISTS compare.pairs (key text PRIMARY KEY, value blob)");
-        read = session.prepare("SELECT value FROM compare.pairs WHERE key = ?");
-        write = session.prepare("INSERT INTO compare.pairs (key, value) VALUES (?, ?)");
+        define("CREATE TABLE IF NOT EXISTS " + CassandraServers.TABLE + CassandraServers.COLUMNS + " WITH ID = "
+                + CassandraServers.TABLE_ID);
+        read = session.prepare("SELECT value FROM " + CassandraServers.TABLE + " WHERE key = ?");
+        write = session.prepare(CassandraServers.INSERT);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.stator.e2e.compare;
 
 import dev.stator.e2e.large.Commands;
+import dev.stator.e2e.large.DataSet;
+import dev.stator.e2e.large.FileTrees;
 import dev.stator.e2e.large.JobFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,6 +21,14 @@ import java.util.stream.Stream;
 
 /** Cassandra nodes with default settings on 127.0.0.1 to 127.0.0.3. They keep their ports from start to start. */
 final class CassandraServers implements Servers {
+    static final String TABLE = "compare.data";
+    static final String COLUMNS = " (key text PRIMARY KEY, value blob)";
+    static final String INSERT = "INSERT INTO " + TABLE + " (key, value) VALUES (?, ?)";
+
+    /** The id is part of the name of the table's directory. */
+    static final String TABLE_ID = "00000000-0000-1000-8000-000000000001";
+
+    private static final Path SCRIPTS = Compare.CHECKOUT.resolve("e2e/compare-cassandra");
     private static final int TOKENS = 16;
     private static final int FIRST_STORAGE_PORT = 7000;
     private static final int FIRST_CLIENT_PORT = 9042;
@@ -40,12 +50,39 @@ final class CassandraServers implements Servers {
             install();
         }
         List<String> words = new ArrayList<>(List.of(
-                Compare.CHECKOUT.resolve("e2e/compare-cassandra/start-nodes").toString(),
+                SCRIPTS.resolve("start-nodes").toString(),
                 directory.toString(),
                 spec.javaHome().resolve("bin/java").toString()));
         words.addAll(spec.javaOptions());
         commands.start(words).await();
         commands.waiting().until(spec.name() + " to start", this::obstacle);
+    }
+
+    /**
+     * Each node gets a copy of one SSTable, which it opens when the client creates the table. Cold nodes would take
+     * many minutes for as many inserts. Hard links would let the nodes share the page cache.
+     */
+    @Override
+    public void load(DataSet data) throws IOException, InterruptedException {
+        Path draft = directory.resolve("sstable");
+        FileTrees.delete(draft);
+        commands.start(List.of(
+                        spec.javaHome().resolve("bin/java").toString(),
+                        "@" + SCRIPTS.resolve("jvm.options"),
+                        "-Dlogback.configurationFile=" + SCRIPTS.resolve("logback.xml"),
+                        "-Dcassandra.config=file://" + file(1, "/cassandra.yaml"),
+                        "-Dcassandra.storagedir=" + draft,
+                        "-cp",
+                        directory.resolve("lib/*") + ":" + System.getProperty("java.class.path"),
+                        getClass().getPackageName() + ".CassandraTable",
+                        Files.createDirectories(draft).toString(),
+                        Long.toString(data.keys()),
+                        Integer.toString(data.valueBytes())))
+                .await();
+        for (int node = 1; node <= NODES; node++) {
+            copyFiles(draft, file(node, "/data/" + TABLE.replace('.', '/') + "-" + TABLE_ID.replace("-", "")));
+        }
+        FileTrees.delete(draft);
     }
 
     @Override
@@ -85,12 +122,7 @@ final class CassandraServers implements Servers {
 
     /** The nodes get a copy of the jars, so they outlive a clean build. */
     private void install() throws IOException {
-        Path lib = Files.createDirectories(directory.resolve("lib"));
-        try (Stream<Path> jars = Files.list(Path.of(System.getProperty("cassandra.jars")))) {
-            for (Path jar : jars.toList()) {
-                Files.copy(jar, lib.resolve(jar.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        copyFiles(Path.of(System.getProperty("cassandra.jars")), directory.resolve("lib"));
         int storagePort = freePort(FIRST_STORAGE_PORT);
         int clientPort = freePort(FIRST_CLIENT_PORT);
         for (int node = 1; node <= NODES; node++) {
@@ -99,6 +131,15 @@ final class CassandraServers implements Servers {
                     configuration(node, storagePort, clientPort));
         }
         Files.writeString(directory.resolve("client-port"), Integer.toString(clientPort));
+    }
+
+    private static void copyFiles(Path from, Path to) throws IOException {
+        Files.createDirectories(to);
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
     }
 
     /** Each node is a seed and has evenly spaced tokens, so the nodes start together and share the keys equally. */

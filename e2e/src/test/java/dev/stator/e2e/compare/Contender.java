@@ -3,7 +3,6 @@ package dev.stator.e2e.compare;
 import dev.stator.e2e.large.Commands;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.JobFailure;
-import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.Waiting;
 import java.io.IOException;
@@ -18,11 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One system of the comparison, and its directory. Three files there let a later run continue: {@code started} has the
- * settings of the running nodes, {@code loaded} the data set and how many of its keys are written, and {@code warm} the
- * pids of the nodes that became flat.
+ * settings of the running nodes, {@code loaded} the name of the data set, and {@code warm} the pids of
+ * the nodes that became flat.
  */
 final class Contender {
-    private static final long LOAD_STEP_KEYS = 50_000;
     private static final long QUIET_MILLIS = 1_000;
 
     /** Three idle nodes use less than this share of a core, and a flush or a compaction uses more. */
@@ -68,8 +66,8 @@ final class Contender {
     /** Refuses a directory whose data or running nodes differ from what this run asks for. */
     void requireMatch(boolean restarts) throws IOException {
         String loaded = note("loaded");
-        if (!loaded.isEmpty() && !loaded.startsWith(data.name() + " ")) {
-            throw new JobFailure(directory + " has the data set " + loaded.split(" ", -1)[0] + ", not " + data.name()
+        if (!loaded.isEmpty() && !loaded.equals(data.name())) {
+            throw new JobFailure(directory + " has the data set " + loaded + ", not " + data.name()
                     + "; give the same --keys, --value-bytes and --partitions, or another --dir");
         }
         if (!restarts && !servers.processes().isEmpty() && !note("started").equals(description())) {
@@ -78,7 +76,7 @@ final class Contender {
         }
     }
 
-    /** Starts the nodes unless all of them run, and loads the missing keys. It prefers their {@link Compilers}. */
+    /** Starts the nodes unless all of them run, loads them if they are new, and prefers their {@link Compilers}. */
     void prepare(boolean restarts) throws IOException, InterruptedException {
         if (restarts || servers.nodePids().size() < Servers.NODES) {
             stop();
@@ -93,9 +91,13 @@ final class Contender {
         if (!new Compilers(pids).prefer()) {
             Progress.say("the compiler threads of %s keep their priority, so it warms more slowly", name());
         }
-        client = servers.connect();
-        load(client);
+        if (note("loaded").isEmpty()) {
+            Progress.say("loading %,d keys into %s", data.keys(), name());
+            servers.load(data);
+            Files.writeString(directory.resolve("loaded"), data.name());
+        }
         isLoaded = true;
+        client = servers.connect();
     }
 
     boolean isWarm() throws IOException {
@@ -150,20 +152,6 @@ final class Contender {
         if (!processes.isEmpty()) {
             Progress.say("stopping %s", name());
             Commands.terminate(processes);
-        }
-    }
-
-    private void load(Client target) throws IOException, InterruptedException {
-        Loader loader =
-                new Loader(number -> target.write(number, data.value(number)).thenApply(done -> 1), data);
-        String loaded = note("loaded");
-        long first = loaded.isEmpty() ? 0 : Long.parseLong(loaded.split(" ", -1)[1]);
-        while (first < data.keys()) {
-            long count = Math.min(LOAD_STEP_KEYS, data.keys() - first);
-            loader.put(first, count);
-            first += count;
-            Files.writeString(directory.resolve("loaded"), data.name() + " " + first);
-            Progress.say("loading %s: %,d of %,d keys, %d puts repeated", name(), first, data.keys(), loader.failed());
         }
     }
 

@@ -29,10 +29,12 @@ record Rounds(List<Contender> systems, int count, Duration length) {
                 sums.merge(entry.getKey(), turns, Rounds::add);
             }
         }
-        printHeader(title + ", all rounds");
+        if (count > 1) {
+            printHeader(title + ", all rounds");
+            sums.forEach((workload, turns) -> print("all", workload, turns));
+        }
         Map<Workload, Double> slowest = new LinkedHashMap<>();
         sums.forEach((workload, turns) -> {
-            print("all", workload, turns);
             slowest.put(
                     workload, turns.stream().mapToDouble(Turn::perSecond).min().orElseThrow());
         });

@@ -1,5 +1,6 @@
 package dev.stator.e2e.compare;
 
+import dev.stator.e2e.large.DataSet;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,6 +10,9 @@ interface Servers {
 
     /** Starts the nodes on the data that they have, and returns when they serve. */
     void start() throws IOException, InterruptedException;
+
+    /** Gives all keys to nodes that run and that no client has used yet. */
+    void load(DataSet data) throws IOException, InterruptedException;
 
     /** Returns the pids of the living nodes, whose processor time is measured. */
     List<Long> nodePids() throws IOException;

@@ -6,7 +6,9 @@ import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.Commands;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.Node;
+import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.Store;
 import dev.stator.ring.Key;
 import java.io.IOException;
@@ -16,6 +18,8 @@ import java.util.concurrent.CompletionStage;
 
 /** A local store of {@code stator up}, called through the Java client over TLS. */
 final class StatorServers implements Servers {
+    private static final long LOAD_STEP_KEYS = 50_000;
+
     private final Store store;
 
     StatorServers(SystemSpec spec, DataSet data, Commands commands, Path directory) {
@@ -30,6 +34,19 @@ final class StatorServers implements Servers {
     @Override
     public void start() throws IOException, InterruptedException {
         store.up();
+        store.settle();
+    }
+
+    @Override
+    public void load(DataSet data) throws IOException, InterruptedException {
+        try (StatorClient client = store.client()) {
+            Loader loader = new Loader(client, data);
+            for (long first = 0; first < data.keys(); first += LOAD_STEP_KEYS) {
+                long end = Math.min(data.keys(), first + LOAD_STEP_KEYS);
+                loader.put(first, end - first);
+                Progress.say("%,d of %,d keys are loaded", end, data.keys());
+            }
+        }
         store.settle();
     }
 

@@ -1,6 +1,6 @@
 /**
  * The comparison of Stator with Cassandra and with other builds or settings, which {@code e2e/compare} runs. It knows a
- * system by its client and by {@code /proc}. The class that needs Cassandra's driver is in
+ * system by its client and by {@code /proc}. The classes that need Cassandra's jars are in
  * {@code e2e/compare-cassandra}, outside the build. {@code docs/BENCHMARKS.md} describes the method.
  */
 @NullMarked

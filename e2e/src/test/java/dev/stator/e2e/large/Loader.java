@@ -3,11 +3,9 @@ package dev.stator.e2e.large;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongFunction;
 
 /** Puts keys as fast as the store takes them. A put that fails is counted and sent again, so no key is missing. */
 public final class Loader {
@@ -16,7 +14,8 @@ public final class Loader {
     private static final Duration STALL_MAX = Duration.ofMinutes(5);
     private static final long RETRY_MILLIS = 10;
 
-    private final LongFunction<CompletionStage<Integer>> put;
+    private final StatorClient client;
+    private final DataSet data;
     private final int inFlightMax;
     private final Semaphore free;
     private final ConcurrentLinkedQueue<Long> again = new ConcurrentLinkedQueue<>();
@@ -25,13 +24,9 @@ public final class Loader {
     private volatile long writtenAt;
     private volatile String lastFailure = "";
 
-    Loader(StatorClient client, DataSet data) {
-        this(number -> client.put(data.key(number), data.value(number)).thenApply(Loader::attempts), data);
-    }
-
-    /** @param put writes the key of a number, and completes with the count of its attempts or exceptionally */
-    public Loader(LongFunction<CompletionStage<Integer>> put, DataSet data) {
-        this.put = put;
+    public Loader(StatorClient client, DataSet data) {
+        this.client = client;
+        this.data = data;
         this.inFlightMax = Math.min(IN_FLIGHT_MAX, IN_FLIGHT_BYTES_MAX / data.valueBytes());
         this.free = new Semaphore(inFlightMax);
     }
@@ -51,20 +46,13 @@ public final class Loader {
     }
 
     /** Returns how many puts have failed, after all attempts of the client. */
-    public long failed() {
+    long failed() {
         return failed.get();
     }
 
     /** Returns how many puts have succeeded, but may have been carried out twice. */
     long retried() {
         return retried.get();
-    }
-
-    private static int attempts(WriteResult result) {
-        if (result instanceof WriteResult.Written written) {
-            return written.attempts();
-        }
-        throw new JobFailure(result.toString());
     }
 
     private void repeatFailed() throws InterruptedException {
@@ -79,12 +67,12 @@ public final class Loader {
 
     private void send(long number) throws InterruptedException {
         free.acquire();
-        var unused = put.apply(number).whenComplete((attempts, failure) -> {
-            if (failure == null) {
+        var unused = client.put(data.key(number), data.value(number)).whenComplete((result, failure) -> {
+            if (result instanceof WriteResult.Written written) {
                 writtenAt = System.nanoTime();
-                retried.addAndGet(attempts > 1 ? 1 : 0);
+                retried.addAndGet(written.attempts() > 1 ? 1 : 0);
             } else {
-                lastFailure = String.valueOf(failure.getMessage());
+                lastFailure = String.valueOf(failure == null ? result : failure);
                 if (Long.bitCount(failed.incrementAndGet()) == 1) {
                     Progress.say("%d puts have failed, the last with %s", failed.get(), lastFailure);
                 }
