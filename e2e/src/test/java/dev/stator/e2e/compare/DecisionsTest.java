@@ -28,6 +28,12 @@ class DecisionsTest {
     }
 
     @Test
+    void warmUpIsNotFlatWhileTheMachineIsDisturbed() {
+        assertThat(WarmUp.isFlat(List.of(500.0, 500.0, 500.0, 500.0, 700.0, 800.0, 700.0, 900.0)))
+                .isFalse();
+    }
+
+    @Test
     void warmUpIsFlatWhenOnlyEarlyPeriodsGain() {
         assertThat(WarmUp.isFlat(List.of(900.0, 505.0, 495.0, 500.0, 510.0, 490.0, 500.0, 495.0, 505.0)))
                 .isTrue();

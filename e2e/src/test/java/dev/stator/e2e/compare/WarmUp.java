@@ -14,15 +14,21 @@ record WarmUp(Duration period, Duration min, Duration max) {
     private static final int PERIODS_COMPARED = 4;
     private static final double GAIN_MAX = 0.03;
 
+    /** A larger rise of the cost comes from a disturbance of the machine, which could hide a gain. */
+    private static final double LOSS_MAX = 0.10;
+
     /**
      * Returns whether the last four periods are at most 3 % cheaper than the four before them. Medians are compared, so
      * that one period with a compaction decides nothing.
      */
     static boolean isFlat(List<Double> costs) {
         int end = costs.size();
-        return end >= 2 * PERIODS_COMPARED
-                && median(costs.subList(end - PERIODS_COMPARED, end))
-                        >= (1 - GAIN_MAX) * median(costs.subList(end - 2 * PERIODS_COMPARED, end - PERIODS_COMPARED));
+        if (end < 2 * PERIODS_COMPARED) {
+            return false;
+        }
+        double ratio = median(costs.subList(end - PERIODS_COMPARED, end))
+                / median(costs.subList(end - 2 * PERIODS_COMPARED, end - PERIODS_COMPARED));
+        return ratio >= 1 - GAIN_MAX && ratio <= 1 + LOSS_MAX;
     }
 
     /** Returns whether the system became flat. */
@@ -47,11 +53,12 @@ record WarmUp(Duration period, Duration min, Duration max) {
         double cost = turns.stream().mapToDouble(Turn::cpuMicros).average().orElseThrow();
         Turn all = turns.stream().reduce(Turn::plus).orElseThrow();
         Progress.say(
-                "warming %s: %,.0f requests a second, %,.0f us of CPU each, %d errors, other processes use %.2f cores",
+                "warming %s: %,.0f requests a second, %,.0f us of CPU each, %d errors, stolen %.2f, others %.2f",
                 system.name(),
                 all.perSecond(),
                 cost,
                 all.answers().errors(),
+                all.cpu().stolen() / all.cpu().clock(),
                 all.cpu().others() / all.cpu().clock());
         return cost;
     }

@@ -3,6 +3,7 @@ package dev.stator.e2e.compare;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.FileTrees;
 import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,7 +42,7 @@ final class WorkDirectory implements AutoCloseable {
                 ? chosen
                 : Files.createTempDirectory(Files.createDirectories(Compare.CHECKOUT.resolve(".stator")), "compare-");
         WorkDirectory directory = new WorkDirectory(path, keeps, chosen == null);
-        Runtime.getRuntime().addShutdownHook(new Thread(directory::close, "stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(directory::closeOnSignal, "stop"));
         return directory;
     }
 
@@ -76,6 +77,15 @@ final class WorkDirectory implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The run fails when its nodes end under it. Those errors would mislead, so they are not printed. */
+    private synchronized void closeOnSignal() {
+        if (!isClosed) {
+            Progress.say("a signal ends the comparison");
+            close();
+            System.err.close();
         }
     }
 }
