@@ -37,7 +37,7 @@ record MemoryShares(int processors, long heapBytes) {
     }
 
     long recordCacheBytes() {
-        return Math.max(8 * MIB, heapBytes / 8);
+        return Math.max(8 * MIB, heapBytes / 6);
     }
 
     long blockCacheBytes() {

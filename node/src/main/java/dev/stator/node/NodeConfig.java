@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *       hours)
  *   <li>shards: the number of event loops; 0 for one per core. More loops than free cores make the node slower. The
  *       limit is one per 64 MiB of heap (0)
- *   <li>recordCacheBytes: heap for a cache of records, for all shards together (an eighth of the heap)
+ *   <li>recordCacheBytes: heap for a cache of records, for all shards together (a sixth of the heap)
  *   <li>blockCacheBytes, writeBufferBytes: RocksDB's memory: the block cache, and each of three write buffers (a
  *       quarter and a sixteenth of the heap's size)
  *   <li>lingerMillis: how long a stopping node serves requests after it has reported itself as not ready, so that load

@@ -322,6 +322,13 @@ final class NodeMetrics extends Collector {
                 "stator_commit_stall_seconds",
                 "Time in which writes waited for flushes or compaction.",
                 engine.stallMicros() / 1e6));
+        all.add(counter(
+                "stator_disk_record_reads",
+                "Single records read with their values, since they were not found in memory.",
+                (double) engine.recordReads()));
+        all.add(counter(
+                "stator_disk_metadata_reads", "Reads of a key's metadata, since it was not found in memory.", (double)
+                        engine.metadataReads()));
         for (String property : ROCKSDB_GAUGES) {
             rocksdb(all, property, "", engine.property(property));
         }

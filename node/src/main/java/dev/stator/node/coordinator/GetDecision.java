@@ -36,6 +36,11 @@ final class GetDecision {
         merged = merged.merge(state);
     }
 
+    /** Would the result still have all its bytes after a merge of this metadata? */
+    boolean hasBytesOf(KeyState metadata) {
+        return merged.merge(metadata).isWhole();
+    }
+
     boolean isEnough() {
         return answers.size() >= required;
     }

@@ -30,17 +30,20 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>If owners have been full, the fallbacks are asked for their hints first. If one of them is silent, all owners
  *       are asked, and "not found" needs a conclusive set of answers (PROTOCOL rule 36).
- *   <li>If this node is an owner, it reads its own record first. If that record is in memory, the other owners are
- *       asked with its digest, and answer "same" if theirs is equal. If the cache has only the metadata of a large
- *       value, its digest is used in the same way.
- *   <li>The nearest owners are asked, R in all. One more is asked after each refusal, and all others after a "not
- *       found" or after the hedge time.
+ *   <li>R owners are asked: this node if it is one, and the nearest others. One more is asked after each refusal, and
+ *       all others after a "not found" or after the hedge time.
+ *   <li>Only the first of the R reads the values. If that is this node and its record is in memory, the others get its
+ *       digest, and answer "same" if theirs is equal. Otherwise they send their metadata, which counts as their answer
+ *       once the bytes of all that it adds are here. An owner with other versions is asked again, for its record.
  *   <li>R answers are merged, and the user gets the result, with a tombstone for each value that has expired.
  *   <li>Owners that answered less, or answer later, are repaired in the background. After a get of large values, later
  *       answers are ignored. A get without {@link ByteBudget} for its values is refused.
  * </ol>
  */
 final class ReadOperation {
+    /** The answer of an owner, without the bytes of its values. */
+    private record Described(DiskId owner, KeyState state) {}
+
     private final OperationContext context;
     private final Key key;
     private final Consumer<ReadOutcome> then;
@@ -54,9 +57,8 @@ final class ReadOperation {
     private GetDecision decision;
     private List<DiskId> notAsked = List.of();
     private Timers.@Nullable Timer timer;
-    private @Nullable KeyState own;
-    private @Nullable KeyState likelyOwn; // whose digest other owners were asked with before the own record was read
-    private List<DiskId> sameAsLikely = new ArrayList<>();
+    private @Nullable KeyState own; // if it was in memory
+    private List<Described> described = List.of();
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
     private int failures; // of owners, in this round
     private boolean answered;
@@ -86,8 +88,7 @@ final class ReadOperation {
         heldBytes.giveBack();
         decision = new GetDecision(context.settings.readQuorum());
         own = null;
-        likelyOwn = null;
-        sameAsLikely = new ArrayList<>();
+        described = List.of();
         notAsked = context.otherReaders(route);
         hintIsBeingRead = false;
         hints = HintAnswers.NOT_NEEDED;
@@ -124,7 +125,8 @@ final class ReadOperation {
 
     private void askOwners() {
         if (!route.readers().contains(context.self())) {
-            ask(context.settings.readQuorum(), 0);
+            ask(1, true);
+            ask(context.settings.readQuorum() - 1, false);
             if (context.hints.keepsAnyOf(route.view().ring().partitionOf(key))) {
                 readHint(round);
             }
@@ -146,8 +148,7 @@ final class ReadOperation {
         if (large != null && !heldBytes.reserve(large.state()) && !shed()) {
             return false;
         }
-        KeyState apart = large == null || large.state().isWhole() ? null : large.state();
-        StoredRecord now = apart != null ? null : context.records.readNow(key);
+        StoredRecord now = large != null && !large.state().isWhole() ? null : context.records.readNow(key);
         if (now != null) {
             own = now.state();
             if (!hold(own)) {
@@ -155,11 +156,10 @@ final class ReadOperation {
             }
             decision.add(context.self(), own);
             int more = own.isAbsent() ? notAsked.size() : context.settings.readQuorum() - 1;
-            ask(decision.isEnough() ? 0 : more, more > 0 ? own.digest() : 0);
+            ask(decision.isEnough() ? 0 : more, true);
             return true;
         }
-        likelyOwn = apart;
-        ask(context.settings.readQuorum() - 1, apart == null ? 0 : apart.digest());
+        ask(context.settings.readQuorum() - 1, false);
         context.records.readOffLoop(key, ownReader(round));
         return true;
     }
@@ -169,47 +169,29 @@ final class ReadOperation {
             @Override
             public void found(StoredRecord record) {
                 if (thisRound == round && hold(record.state())) {
-                    own = record.state();
-                    answer(context.self(), own);
-                    if (thisRound == round) {
-                        resumeSame();
-                    }
+                    context.latency.add(context.clock.monotonic().nanosSince(started));
+                    answer(context.self(), record.state());
                 }
             }
 
             @Override
             public void failed(String reason) {
                 if (thisRound == round) {
-                    likelyOwn = null; // owners with an equal state must send it now
                     askOneMore();
-                    resumeSame();
                 }
             }
         };
     }
 
-    /**
-     * These owners have what the cache described. If this node's record says the same, that is their answer; else they
-     * are asked for their state.
-     */
-    private void resumeSame() {
-        List<DiskId> waiting = sameAsLikely;
-        sameAsLikely = new ArrayList<>();
-        waiting.forEach(this::repliedSame);
-    }
-
-    private void repliedSame(DiskId from) {
-        KeyState mine = own;
-        KeyState likely = likelyOwn;
-        if (mine != null && (likely == null || likely.digest() == mine.digest())) {
-            answer(from, mine);
-        } else if (mine == null && likely != null) {
-            sameAsLikely.add(from);
+    /** Counts metadata whose bytes are here. Other metadata waits for the first answer, and then its owner is asked. */
+    private void describe(DiskId from, KeyState state) {
+        if (decision.hasBytesOf(state)) {
+            answer(from, state);
+        } else if (decision.answers() == 0) {
+            described = new ArrayList<>(described);
+            described.add(new Described(from, state));
         } else if (!answered) {
-            List<DiskId> rest = new ArrayList<>(notAsked);
-            rest.add(0, from);
-            notAsked = rest;
-            askMore(1, 0);
+            send(from, true);
         }
     }
 
@@ -242,32 +224,42 @@ final class ReadOperation {
         });
     }
 
-    private void ask(int count, long digest) {
+    private void ask(int count, boolean withValues) {
         int now = Math.min(count, notAsked.size());
         List<DiskId> targets = notAsked.subList(0, now);
         notAsked = notAsked.subList(now, notAsked.size());
+        for (DiskId target : targets) {
+            send(target, withValues);
+        }
+    }
+
+    private void send(DiskId target, boolean withValues) {
         int timeout = context.remainingMillis(deadline);
         int thisRound = round;
-        for (DiskId target : targets) {
-            RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> {
-                if (thisRound == round) {
-                    replied(target, reply);
-                }
-            });
-            asked.add(id);
-            context.network.send(target, new Request.Read(id, route.fence(), key, timeout, digest));
-        }
+        RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> {
+            if (thisRound == round) {
+                replied(target, reply);
+            }
+        });
+        asked.add(id);
+        context.network.send(
+                target,
+                withValues
+                        ? new Request.Read(id, route.fence(), key, timeout, own == null ? 0 : own.digest())
+                        : new Request.Ask(id, route.fence(), key, timeout));
     }
 
     private void replied(DiskId from, Reply reply) {
         if (reply instanceof Reply.State state) {
             context.latency.add(context.clock.monotonic().nanosSince(started));
-            if (hold(state.state())) {
+            if (!state.state().isWhole()) {
+                describe(from, state.state());
+            } else if (hold(state.state())) {
                 answer(from, state.state());
             }
-        } else if (reply instanceof Reply.Same) {
+        } else if (reply instanceof Reply.Same && own != null) {
             context.latency.add(context.clock.monotonic().nanosSince(started));
-            repliedSame(from);
+            answer(from, own);
         } else if (reply.isStale()) {
             context.telemetry.count(Telemetry.Counter.STALE_EPOCH);
             if (!answered) {
@@ -280,6 +272,7 @@ final class ReadOperation {
 
     private void answer(DiskId from, KeyState state) {
         decision.add(from, state);
+        int thisRound = round;
         if (answered) {
             repair();
             if (!heldBytes.isEmpty()) {
@@ -287,6 +280,13 @@ final class ReadOperation {
             }
         } else if (!finishIfEnough() && state.isAbsent()) {
             askMore(notAsked.size());
+        }
+        List<Described> waiting = described;
+        described = List.of();
+        for (Described one : waiting) {
+            if (thisRound == round) {
+                describe(one.owner(), one.state());
+            }
         }
     }
 
@@ -297,12 +297,8 @@ final class ReadOperation {
     }
 
     private void askMore(int count) {
-        askMore(count, likelyOwn == null ? 0 : likelyOwn.digest());
-    }
-
-    private void askMore(int count, long digest) {
-        if (!answered && !notAsked.isEmpty()) {
-            ask(count, digest);
+        if (!answered) {
+            ask(count, true);
         }
     }
 

@@ -238,7 +238,6 @@ final class WriteOperation {
         if (decision instanceof WriteDecision.NewVersion version) {
             put(route, record, version, isWhole);
         } else if (decision instanceof WriteDecision.SameWrite same) {
-            context.telemetry.count(Telemetry.Counter.SAME_WRITE);
             keep(route, record, record.state().merge(fetched), same.ack(), isWhole);
         } else if (decision instanceof WriteDecision.FetchSameWrite) {
             fetch(route);
@@ -282,6 +281,7 @@ final class WriteOperation {
             takeWhole(route, isWhole);
             return;
         }
+        context.telemetry.count(Telemetry.Counter.SAME_WRITE);
         made = new Made(state, ack);
         if (record.keeps(state)) {
             spread(route, made).sync(records, state);

@@ -137,12 +137,12 @@ final class KeyServer {
 
         if (request.isForHints()) {
             storage.scan(Table.HINTS, span, answer.reached(), SCAN, scanned);
-        } else if (request.prefix().isPresent()) {
-            storage.scanPrefix(span, request.prefix().get(), answer.reached(), SCAN, scanned);
         } else {
-            int entries = Math.min(SCAN.entriesMax(), answer.recordsMissing());
-            storage.scan(
-                    Table.RECORDS, span, answer.reached(), new Storage.PageLimit(entries, SCAN.bytesMax()), scanned);
+            Storage.PageLimit limit = request.prefix().isPresent()
+                    ? SCAN
+                    : new Storage.PageLimit(Math.min(SCAN.entriesMax(), answer.recordsMissing()), SCAN.bytesMax());
+            Storage.Wanted wanted = new Storage.Wanted(request.prefix(), request.withValues());
+            storage.scanRecords(span, wanted, answer.reached(), limit, scanned);
         }
     }
 }

@@ -33,6 +33,15 @@ public interface Storage {
      */
     void read(Table table, Key key, Consumer<Lookup> then);
 
+    /** Like {@link #lookup} of a record, but the bytes of its values may be missing. */
+    Lookup lookupMetadata(Key key);
+
+    /**
+     * Like {@link #read} of a record, but the bytes of its values may be missing. The metadata is stored apart, so it
+     * may be damaged while the record is not, and the other way round.
+     */
+    void readMetadata(Key key, Consumer<Lookup> then);
+
     /**
      * Reads one page of the applied records of a span, in {@link #SCAN_ORDER}. A scan is slow and meant for background
      * work; records may change before the page arrives.
@@ -41,13 +50,8 @@ public interface Storage {
      */
     void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then);
 
-    /**
-     * Like {@link #scan} of the records, but the page may leave out keys without this prefix. A page that is not the
-     * last one still has an entry, behind which the next page begins.
-     */
-    default void scanPrefix(Span span, Key prefix, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
-        scan(Table.RECORDS, span, after, limit, then);
-    }
+    /** Like {@link #scan} of the records, but the page may leave out what {@code wanted} does not ask for. */
+    void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then);
 
     /**
      * Reads the sums of the {@value Arc#PARTS} parts of an arc within one partition, without reading records. They have
@@ -97,6 +101,14 @@ public interface Storage {
             }
         }
     }
+
+    /**
+     * What a scan must give. A page that is not the last one always has an entry, behind which the next page begins.
+     *
+     * @param prefix of the keys
+     * @param values whether the bytes of values are needed
+     */
+    record Wanted(Optional<Key> prefix, boolean values) {}
 
     /** The limits of a page of a scan; the page ends at the first one that it reaches, but has at least one entry. */
     record PageLimit(int entriesMax, int bytesMax) {}

@@ -10,9 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records used last, up to a number of bytes, including absent ones. A record that falls out stays for a while
- * without its values' bytes: a put needs only the identities of versions, which are small. Holds applied records only
- * (PROTOCOL rule 4).
+ * The records used last, up to a number of bytes, including absent ones. A record that does not get in, or falls out,
+ * leaves its metadata in a {@link MetadataCache}, which is all that a write needs. A key is in at most one of the two.
+ * Holds applied records only (PROTOCOL rule 4).
  *
  * <p>A full cache takes only one in {@value #ADMITTED_ONE_IN} of the whole records that are new to it. A hot key soon
  * gets in. Keys that are used once do not push it out, and the garbage collector does not copy their values.
@@ -20,99 +20,82 @@ import org.jspecify.annotations.Nullable;
 final class RecordCache {
     private static final int RECORD_BYTES = 400;
     private static final int ADMITTED_ONE_IN = 31; // odd, since a write offers its key twice
+    private static final int RECORDS_MIN = 64;
 
     /** A record and its cost. The cost is kept, since reading an old record again would miss the processor's caches. */
-    private record Kept(StoredRecord record, long cost) {
-        static Kept of(StoredRecord record) {
-            long cost = RECORD_BYTES;
-            for (Version version : record.state().live()) {
-                cost += 100 + (version.sibling().hasBytes() ? version.sibling().size() : 0);
-            }
-            return new Kept(record, cost);
-        }
+    private record Kept(StoredRecord record, long cost) {}
 
-        /** Drops the arrays that the values were read in, which are larger than the counted cost. */
-        Kept apart() {
-            StoredRecord apart = record.apart();
-            return apart == record ? this : new Kept(apart, cost);
-        }
-    }
-
-    private final long wholeBytesMax;
-    private final long trimmedBytesMax;
-    private final LinkedHashMap<Key, Kept> whole = new LinkedHashMap<>(64, 0.75f, true);
-    private final LinkedHashMap<Key, Kept> trimmed = new LinkedHashMap<>(64, 0.75f, true);
-    private long wholeBytes;
-    private long trimmedBytes;
+    private final long bytesMax;
+    private final LinkedHashMap<Key, Kept> records = new LinkedHashMap<>(64, 0.75f, true);
+    private final MetadataCache metadata;
+    private long bytes;
     private boolean hasSeenLarge;
     private int refused;
 
-    /** Half of {@code bytesMax} is for whole records, half for those without bytes. */
-    RecordCache(long bytesMax) {
-        wholeBytesMax = bytesMax / 2;
-        trimmedBytesMax = bytesMax / 2;
+    /** Three eighths of {@code allBytesMax} are for records, and the rest for metadata. */
+    RecordCache(long allBytesMax) {
+        bytesMax = allBytesMax * 3 / 8;
+        metadata = new MetadataCache(allBytesMax - bytesMax);
     }
 
     @Nullable
     StoredRecord whole(Key key) {
-        Kept kept = whole.get(key);
-        return kept == null ? null : kept.record();
+        Kept kept = records.get(key);
+        return kept != null && kept.record().state().isWhole() ? kept.record() : null;
     }
 
     /** The record. The bytes of its values may be missing. */
     @Nullable
     StoredRecord any(Key key) {
-        Kept kept = whole.get(key);
-        kept = kept == null ? trimmed.get(key) : kept;
-        return kept == null ? null : kept.record();
+        Kept kept = records.get(key);
+        return kept == null ? metadata.get(key) : kept.record();
     }
 
     /** The record, if its values are large. Their bytes may be missing. */
     @Nullable
     StoredRecord largeOne(Key key) {
         StoredRecord record = hasSeenLarge ? any(key) : null;
-        return record != null && record.state().valueSize() >= Records.LARGE_BYTES ? record : null;
+        return record != null && isLarge(record) ? record : null;
+    }
+
+    private static boolean isLarge(StoredRecord record) {
+        return record.state().valueSize() >= Records.LARGE_BYTES;
     }
 
     void put(Key key, StoredRecord record) {
-        Kept added = Kept.of(record);
-        if (!admits(key, added.cost())) {
-            Kept outdated = trimmed.remove(key);
-            if (outdated != null) {
-                trimmedBytes -= outdated.cost();
-                keepTrimmed(key, record);
-            }
+        hasSeenLarge |= isLarge(record);
+        long cost = cost(record);
+        if (!admits(key, cost)) {
+            metadata.put(key, record);
             return;
         }
-        hasSeenLarge |= added.cost() >= Records.LARGE_BYTES;
-        boolean isLarge = added.cost() > wholeBytesMax / 64; // one large value must not push out a thousand small ones
-        Kept before = isLarge ? whole.remove(key) : whole.put(key, added.apart());
-        if (before != null) {
-            wholeBytes -= before.cost();
-        } else {
-            Kept trimmedBefore = trimmed.remove(key);
-            if (trimmedBefore != null) {
-                trimmedBytes -= trimmedBefore.cost();
-            }
+        StoredRecord kept = cost > bytesMax / RECORDS_MIN ? record.withoutBytes() : record.apart();
+        Kept added = new Kept(kept, cost(kept));
+        Kept before = records.put(key, added);
+        if (before == null) {
+            metadata.forget(key);
         }
-        if (isLarge) {
-            keepTrimmed(key, record);
-            return;
-        }
-        wholeBytes += added.cost();
-        while (wholeBytes > wholeBytesMax) {
-            Iterator<Map.Entry<Key, Kept>> eldest = whole.entrySet().iterator();
+        bytes += added.cost() - (before == null ? 0 : before.cost());
+        while (bytes > bytesMax) {
+            Iterator<Map.Entry<Key, Kept>> eldest = records.entrySet().iterator();
             Map.Entry<Key, Kept> out = eldest.next();
+            metadata.put(out.getKey(), out.getValue().record());
+            bytes -= out.getValue().cost();
             eldest.remove();
-            wholeBytes -= out.getValue().cost();
-            keepTrimmed(out.getKey(), out.getValue().record());
         }
     }
 
-    /** Large records always get in: {@link #largeOne} keeps their reads off the loop. */
+    private static long cost(StoredRecord record) {
+        long cost = RECORD_BYTES;
+        for (Version version : record.state().live()) {
+            cost += 100 + (version.sibling().hasBytes() ? version.sibling().size() : 0);
+        }
+        return cost;
+    }
+
     private boolean admits(Key key, long cost) {
-        boolean isFull = wholeBytes + cost > wholeBytesMax && trimmedBytes + cost > trimmedBytesMax;
-        if (!isFull || cost >= Records.LARGE_BYTES || whole.containsKey(key)) {
+        boolean isFull = bytes > bytesMax - bytesMax / RECORDS_MIN;
+        if (!isFull || cost >= Records.LARGE_BYTES || records.containsKey(key)) {
             return true;
         }
         refused = (refused + 1) % ADMITTED_ONE_IN;
@@ -120,43 +103,21 @@ final class RecordCache {
     }
 
     void forget(Key key) {
-        Kept gone = whole.remove(key);
-        wholeBytes -= gone == null ? 0 : gone.cost();
-        gone = trimmed.remove(key);
-        trimmedBytes -= gone == null ? 0 : gone.cost();
+        Kept gone = records.remove(key);
+        bytes -= gone == null ? 0 : gone.cost();
+        metadata.forget(key);
     }
 
+    /** Forgets all metadata too, since a search for the span's would stop the loop. */
     void forget(Span span) {
-        wholeBytes -= forget(span, whole);
-        trimmedBytes -= forget(span, trimmed);
-    }
-
-    private static long forget(Span span, Map<Key, Kept> records) {
-        long bytes = 0;
+        metadata.clear();
         Iterator<Map.Entry<Key, Kept>> all = records.entrySet().iterator();
         while (all.hasNext()) {
             Map.Entry<Key, Kept> entry = all.next();
             if (span.contains(entry.getKey())) {
-                bytes += entry.getValue().cost();
+                bytes -= entry.getValue().cost();
                 all.remove();
             }
-        }
-        return bytes;
-    }
-
-    private void keepTrimmed(Key key, StoredRecord record) {
-        StoredRecord withoutBytes =
-                record.withState(record.state().withoutBytes()).withMark(record.mark());
-        Kept small = Kept.of(withoutBytes);
-        if (small.cost() > trimmedBytesMax / 64) {
-            return;
-        }
-        trimmed.put(key, small);
-        trimmedBytes += small.cost();
-        while (trimmedBytes > trimmedBytesMax) {
-            Iterator<Kept> eldest = trimmed.values().iterator();
-            trimmedBytes -= eldest.next().cost();
-            eldest.remove();
         }
     }
 }

@@ -45,14 +45,18 @@ public final class Records {
         }
     }
 
+    /** @param needsBytes false if the metadata is enough */
+    private record Taker(RecordReader reader, boolean needsBytes) {}
+
     private final Storage storage;
     private final Table table;
     private final Telemetry telemetry;
     private final RecordCache cache;
     private final LookupOdds odds = new LookupOdds();
+    private final LookupOdds metadataOdds = new LookupOdds();
     private final RecordCompanion companion;
     private final Map<Key, Pending> pending = new HashMap<>();
-    private final Map<Key, List<RecordReader>> waiting = new HashMap<>();
+    private final Map<Key, List<Taker>> waiting = new HashMap<>();
     private final List<Span> dropping = new ArrayList<>(0); // the disk still has their records, which are gone already
     private long writes;
     private long durableWrites;
@@ -82,14 +86,18 @@ public final class Records {
 
     /** The newest applied record, whole, if it is found in memory. A read can answer with it at once. */
     public @Nullable StoredRecord readNow(Key key) {
-        StoredRecord cached = cache.whole(key);
+        return inMemory(key, true);
+    }
+
+    private @Nullable StoredRecord inMemory(Key key, boolean needsBytes) {
+        StoredRecord cached = needsBytes ? cache.whole(key) : cache.any(key);
         if (cached != null) {
             return cached;
         }
         if (isDropping(key)) {
             return StoredRecord.ABSENT;
         }
-        if (odds.shouldTry() && odds.noted(storage.lookup(table, key)) instanceof Storage.Lookup.Found found) {
+        if (lookup(key, needsBytes) instanceof Storage.Lookup.Found found) {
             if (!pending.containsKey(key)) { // else a batch that is under way may be applied by now, or not
                 cache.put(key, found.record());
             }
@@ -98,13 +106,24 @@ public final class Records {
         return null;
     }
 
+    private Storage.@Nullable Lookup lookup(Key key, boolean needsBytes) {
+        if (needsBytes || table == Table.HINTS) {
+            return odds.shouldTry() ? odds.noted(storage.lookup(table, key)) : null;
+        }
+        return metadataOdds.shouldTry() ? metadataOdds.noted(storage.lookupMetadata(key)) : null;
+    }
+
     /** The newest applied record, whole. */
     public void read(Key key, RecordReader reader) {
-        StoredRecord now = readNow(key);
+        read(key, true, reader);
+    }
+
+    private void read(Key key, boolean needsBytes, RecordReader reader) {
+        StoredRecord now = inMemory(key, needsBytes);
         if (now != null) {
             reader.found(now);
         } else {
-            readOffLoop(key, reader);
+            readOffLoop(key, needsBytes, reader);
         }
     }
 
@@ -115,12 +134,7 @@ public final class Records {
 
     /** The newest applied record. The bytes of its values may be missing. */
     public void readMetadata(Key key, RecordReader reader) {
-        StoredRecord cached = cache.any(key);
-        if (cached != null) {
-            reader.found(cached);
-        } else {
-            read(key, reader);
-        }
+        read(key, false, reader);
     }
 
     /**
@@ -145,35 +159,49 @@ public final class Records {
         });
     }
 
+    /** Damaged metadata is reported, so that it is written again, and the record stands in for it. */
+    private void readOffLoop(Key key, boolean needsBytes, RecordReader reader) {
+        if (needsBytes || table == Table.HINTS) {
+            readOffLoop(key, reader);
+            return;
+        }
+        storage.readMetadata(key, lookup -> {
+            if (lookup instanceof Storage.Lookup.Found found) {
+                reader.found(found.record());
+                return;
+            }
+            if (lookup instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
+                telemetry.count(Telemetry.Counter.CORRUPT);
+                damageReport.accept(key);
+            }
+            readOffLoop(key, reader);
+        });
+    }
+
     /**
      * The newest record, pending or applied. The bytes of its values may be missing. {@code taker} decides whether to
      * call {@link #write}, before it returns.
      */
     public void take(Key key, RecordReader taker) {
-        if (!companion.isReady(key)) {
-            companion.prepare(key, () -> take(key, taker), taker::failed);
-        } else if (!takeAtOnce(key, taker)) {
-            StoredRecord cached = cache.any(key);
-            if (cached != null) {
-                give(key, cached, taker);
-            } else {
-                takeFromStorage(key, taker);
-            }
-        }
+        take(key, new Taker(taker, false));
     }
 
     /** Like {@link #take}, with all bytes. */
     public void takeWhole(Key key, RecordReader taker) {
+        take(key, new Taker(taker, true));
+    }
+
+    private void take(Key key, Taker taker) {
         if (!companion.isReady(key)) {
-            companion.prepare(key, () -> takeWhole(key, taker), taker::failed);
+            companion.prepare(key, () -> take(key, taker), taker.reader()::failed);
         } else if (!takeAtOnce(key, taker)) {
             takeFromStorage(key, taker);
         }
     }
 
-    private boolean takeAtOnce(Key key, RecordReader taker) {
+    private boolean takeAtOnce(Key key, Taker taker) {
         if (broken != null) {
-            taker.failed(broken);
+            taker.reader().failed(broken);
             return true;
         }
         Pending newest = pending.get(key);
@@ -181,7 +209,7 @@ public final class Records {
             give(key, newest.newest, taker);
             return true;
         }
-        List<RecordReader> queue = waiting.get(key);
+        List<Taker> queue = waiting.get(key);
         if (queue != null) {
             queue.add(taker);
             return true;
@@ -189,16 +217,16 @@ public final class Records {
         return false;
     }
 
-    private void takeFromStorage(Key key, RecordReader taker) {
-        StoredRecord now = readNow(key);
+    private void takeFromStorage(Key key, Taker taker) {
+        StoredRecord now = inMemory(key, taker.needsBytes());
         if (now != null) {
             give(key, now, taker);
             return;
         }
-        List<RecordReader> queue = new ArrayList<>(2);
+        List<Taker> queue = new ArrayList<>(2);
         queue.add(taker);
         waiting.put(key, queue);
-        readOffLoop(key, new RecordReader() {
+        readOffLoop(key, taker.needsBytes(), new RecordReader() {
             private long begun = drops;
 
             /** Was a partition dropped since the read began? Then the record is read again. */
@@ -210,7 +238,7 @@ public final class Records {
                 if (isDropping(key)) {
                     found(StoredRecord.ABSENT);
                 } else {
-                    readOffLoop(key, this);
+                    readOffLoop(key, taker.needsBytes(), this);
                 }
                 return true;
             }
@@ -225,12 +253,20 @@ public final class Records {
                     return;
                 }
                 cache.put(key, record); // no taker has written it meanwhile: all wait here
-                giveAll(waiter -> give(key, record, waiter));
+                giveAll(waiter -> {
+                    if (waiter.needsBytes()
+                            && !taker.needsBytes()
+                            && !record.state().isWhole()) {
+                        take(key, waiter);
+                    } else {
+                        give(key, record, waiter);
+                    }
+                });
             }
 
             @Override
             public void failed(String reason) {
-                giveAll(waiter -> waiter.failed(reason));
+                giveAll(waiter -> waiter.reader().failed(reason));
             }
 
             @Override
@@ -245,17 +281,15 @@ public final class Records {
                 giveAll(waiter -> {
                     takenKey = key;
                     taken = null;
-                    waiter.damaged(reason);
+                    waiter.reader().damaged(reason);
                 });
             }
 
-            private void giveAll(Consumer<RecordReader> first) {
+            /** A waiter before the next one may have written the key, or have begun to read its bytes. */
+            private void giveAll(Consumer<Taker> first) {
                 waiting.remove(key);
-                for (RecordReader waiter : queue) {
-                    Pending changed = pending.get(key); // by a waiter before this one
-                    if (changed != null) {
-                        give(key, changed.newest, waiter);
-                    } else {
+                for (Taker waiter : queue) {
+                    if (!takeAtOnce(key, waiter)) {
                         first.accept(waiter);
                     }
                 }
@@ -263,10 +297,10 @@ public final class Records {
         });
     }
 
-    private void give(Key key, StoredRecord record, RecordReader taker) {
+    private void give(Key key, StoredRecord record, Taker taker) {
         takenKey = key;
         taken = record;
-        taker.found(record);
+        taker.reader().found(record);
     }
 
     /** Writes {@code record}, whole, in the place of the record that was just taken. */

@@ -26,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       request under a newer ring waits until that ring is here.
  *   <li>The placement is compared again when the key is taken and when a record has been read, since a new ring may
  *       have moved the partition meanwhile.
- *   <li>A read gets the applied record, an ask the same without bytes. An unreadable record is refused, and never
+ *   <li>A read gets the applied record, an ask its metadata. A read with an equal digest gets "same", for
+ *       which the metadata is enough. An unreadable record is refused, and never
  *       counts as empty.
  *   <li>A write is merged under the taken key, and acknowledged once durable. Missing bytes are asked for, and bytes
  *       that do not match their hash are refused. A write that changes nothing also waits for an fsync (PROTOCOL rule
@@ -179,36 +179,40 @@ public final class Replica {
     }
 
     private void read(Request.Read request, Consumer<Reply> answer) {
-        StoredRecord large = request.digest() == 0 ? null : records.cachedIfLarge(request.key());
-        if (large != null && large.state().digest() == request.digest()) {
-            answer.accept(new Reply.Same(request.id()));
+        RecordReader whole = answering(request, answer, state -> answer.accept(new Reply.State(request.id(), state)));
+        if (request.digest() == 0) {
+            records.read(request.key(), whole);
             return;
         }
-        records.read(request.key(), answering(request, answer, state -> {
-            boolean isSame = request.digest() != 0 && request.digest() == state.digest();
-            return isSame ? new Reply.Same(request.id()) : new Reply.State(request.id(), state);
+        records.readMetadata(request.key(), answering(request, answer, state -> {
+            if (request.digest() == state.digest()) {
+                answer.accept(new Reply.Same(request.id()));
+            } else if (state.isWhole()) {
+                answer.accept(new Reply.State(request.id(), state));
+            } else {
+                records.read(request.key(), whole);
+            }
         }));
     }
 
     private void ask(Request.Ask request, Consumer<Reply> answer) {
-        records.readMetadata(
-                request.key(),
-                answering(request, answer, state -> new Reply.State(request.id(), state.withoutBytes())));
+        Consumer<KeyState> reply = state -> answer.accept(new Reply.State(request.id(), state.withoutBytes()));
+        records.readMetadata(request.key(), answering(request, answer, reply));
     }
 
     private void readHint(Request.ReadHint request, Consumer<Reply> answer) {
-        Function<KeyState, Reply> reply =
-                state -> new Reply.State(request.id(), request.withValues() ? state : state.withoutBytes());
+        Consumer<KeyState> reply = state ->
+                answer.accept(new Reply.State(request.id(), request.withValues() ? state : state.withoutBytes()));
         hints.records().read(request.key(), answering(request, answer, reply));
     }
 
-    private RecordReader answering(Request.ToReplica request, Consumer<Reply> answer, Function<KeyState, Reply> reply) {
+    private RecordReader answering(Request.ToReplica request, Consumer<Reply> answer, Consumer<KeyState> then) {
         return RecordReader.of(
                 record -> {
                     if (isStale(request)) {
                         refuse(request, Reply.Reason.STALE_EPOCH, answer);
                     } else {
-                        answer.accept(reply.apply(record.state()));
+                        then.accept(record.state());
                     }
                 },
                 () -> refuse(request, Reply.Reason.READ_ERROR, answer));

@@ -49,6 +49,11 @@ final class Cursor implements AutoCloseable {
         return bound;
     }
 
+    /** The first key behind this one. */
+    static byte[] next(byte[] key) {
+        return Arrays.copyOf(key, key.length + 1);
+    }
+
     Cursor atFirst() {
         iterator.seekToFirst();
         return this;

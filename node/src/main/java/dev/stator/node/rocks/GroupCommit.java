@@ -47,6 +47,8 @@ final class GroupCommit {
     private final Worker syncer = new Worker("rocks-sync", this::syncUntilClosed);
     private final SyncPace pace = new SyncPace();
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
+    private long unannouncedBytes; // applied since the commit thread last woke the sync thread
+    private volatile boolean isSyncPlanned; // the sync thread wakes by itself, and then takes all applied groups
     private volatile boolean isClosing;
     private volatile boolean isCommitEnded;
 
@@ -148,7 +150,13 @@ final class GroupCommit {
         }
         group.forEach(ShardBatch::applied);
         applied.add(group);
-        syncer.wake();
+        for (ShardBatch batch : group) {
+            unannouncedBytes += batch.bytes();
+        }
+        if (!isSyncPlanned || unannouncedBytes >= groupBytesMax || isUrgent(group)) {
+            unannouncedBytes = 0;
+            syncer.wake();
+        }
     }
 
     private void syncUntilClosed() {
@@ -168,7 +176,9 @@ final class GroupCommit {
                         syncer.sleepUnless(this::hasApplied);
                     }
                 } else if (left > 0) {
+                    isSyncPlanned = true;
                     syncer.sleepUnless(this::hasApplied, left);
+                    isSyncPlanned = false;
                 } else {
                     if (isShared(unsynced)) {
                         pace.await();

@@ -3,6 +3,7 @@ package dev.stator.node.rocks;
 import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
+import dev.stator.node.version.ByteSink;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Indexes the records that an older release has written, on a thread of its own and within the node's background
- * budget. It waits while the disk is almost full. Until it has passed a partition, comparisons and lists scan there.
+ * budget. It waits while the disk is almost full. Until it has passed a partition, requests read whole records there.
  */
 final class IndexBuilder {
     private static final Logger log = LoggerFactory.getLogger(IndexBuilder.class);
     private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);
+    private static final int ENTRY_BYTES = 128;
     private static final double USED_SHARE_MAX = 0.9;
     private static final long FULL_PAUSE_MILLIS = 5_000;
     private static final long FAILED_PAUSE_MILLIS = 60_000;
@@ -87,10 +89,14 @@ final class IndexBuilder {
             Storage.Scan.Page page = scans.scan(Family.RECORDS, rest, after, PAGE);
             List<QueuedWrite.Encoded> entries = new ArrayList<>();
             for (Storage.Entry entry : page.entries()) {
-                entries.add(IndexKey.nameEntry(entry.key(), partitions));
-                if (entry.record() instanceof Storage.Lookup.Found found) {
-                    entries.add(IndexKey.sumEntry(entry.key(), found.record()));
+                Key key = entry.key();
+                if (!index.hasNamesUpTo(key.position())) {
+                    entries.add(IndexKey.nameEntry(key, partitions));
                 }
+                byte[] indexed = entry.record() instanceof Storage.Lookup.Found found
+                        ? IndexEntry.of(key, found.record(), new ByteSink(ENTRY_BYTES))
+                        : IndexEntry.UNREADABLE;
+                entries.add(IndexKey.entry(key, indexed));
             }
             Key last = page.resumeAfter().orElse(null);
             if (index.addPage(entries, last == null ? OptionalLong.empty() : OptionalLong.of(last.position()))) {

@@ -1,8 +1,6 @@
 package dev.stator.node.rocks;
 
 import dev.stator.node.port.Change;
-import dev.stator.node.version.LeafSum;
-import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -13,30 +11,29 @@ import java.util.List;
  * releases without indexes ignore them:
  *
  * <pre>
- * 0xfe, position         the low 64 bits of what the record adds to its leaf     for comparisons
- * 0xff, partition, key   nothing                                                 for lists by prefix
+ * 0xfe, position, key    an {@link IndexEntry}    for comparisons, and for all that needs no value
+ * 0xff, partition, key   nothing                  for lists by prefix
  * </pre>
  */
 final class IndexKey {
     static final byte[] FIRST = {(byte) 0xfe};
+    static final byte[] FIRST_NAME = {(byte) 0xff};
     static final byte[] END = {(byte) 0xff, (byte) 0xff};
 
-    private static final byte SUMS = (byte) 0xfe;
+    private static final byte POSITIONS = (byte) 0xfe;
     private static final byte NAMES = (byte) 0xff;
+    private static final int BEFORE_KEY_BYTES = 1 + Long.BYTES;
     private static final int BEFORE_NAME_BYTES = 1 + Integer.BYTES;
     private static final byte[] NOTHING = {};
 
     private IndexKey() {}
 
     static boolean isOne(QueuedWrite.Encoded change) {
-        return change.family() == Family.NOTES && (change.key()[0] == SUMS || change.key()[0] == NAMES);
+        return change.family() == Family.NOTES && (change.key()[0] == POSITIONS || change.key()[0] == NAMES);
     }
 
-    static QueuedWrite.Encoded sumEntry(Key key, StoredRecord record) {
-        byte[] sum = ByteBuffer.allocate(Long.BYTES)
-                .putLong(LeafSum.of(key, record).low())
-                .array();
-        return new QueuedWrite.Encoded(Family.NOTES, sum(key.position()), sum);
+    static QueuedWrite.Encoded entry(Key key, byte[] entry) {
+        return new QueuedWrite.Encoded(Family.NOTES, of(key), entry);
     }
 
     static QueuedWrite.Encoded nameEntry(Key key, int partitions) {
@@ -45,7 +42,7 @@ final class IndexKey {
 
     static List<QueuedWrite.Encoded> dropping(Key key, int partitions) {
         return List.of(
-                new QueuedWrite.Encoded(Family.NOTES, sum(key.position()), null),
+                new QueuedWrite.Encoded(Family.NOTES, of(key), null),
                 new QueuedWrite.Encoded(Family.NOTES, name(key.partition(partitions), key.bytes()), null));
     }
 
@@ -53,22 +50,41 @@ final class IndexKey {
         return List.of(
                 QueuedWrite.Encoded.dropping(
                         Family.NOTES,
-                        sum(drop.span().first()),
-                        afterSum(drop.span().last())),
+                        before(drop.span().first()),
+                        after(drop.span().last())),
                 QueuedWrite.Encoded.dropping(
                         Family.NOTES, firstName(drop.partition()), firstName(drop.partition() + 1)));
     }
 
-    static byte[] sum(long position) {
-        return ByteBuffer.allocate(1 + Long.BYTES).put(SUMS).putLong(position).array();
+    static byte[] of(Key key) {
+        return at(key.position(), key.bytes());
     }
 
-    static byte[] afterSum(long position) {
-        return Arrays.copyOf(sum(position), 2 + Long.BYTES);
+    /** A bound that sorts before every key at this position. */
+    static byte[] before(long position) {
+        return at(position, NOTHING);
     }
 
-    static long positionOf(byte[] sumKey) {
-        return ByteBuffer.wrap(sumKey).getLong(1);
+    /** A bound that sorts after every key at this position. */
+    static byte[] after(long position) {
+        return position == -1 ? FIRST_NAME : before(position + 1);
+    }
+
+    private static byte[] at(long position, byte[] key) {
+        return ByteBuffer.allocate(BEFORE_KEY_BYTES + key.length)
+                .put(POSITIONS)
+                .putLong(position)
+                .put(key)
+                .array();
+    }
+
+    static long positionOf(byte[] indexKey) {
+        return ByteBuffer.wrap(indexKey).getLong(1);
+    }
+
+    /** The key of the record, as {@link RecordKey} encodes it. */
+    static byte[] recordKeyOf(byte[] indexKey) {
+        return Arrays.copyOfRange(indexKey, 1, indexKey.length);
     }
 
     static byte[] firstName(int partition) {

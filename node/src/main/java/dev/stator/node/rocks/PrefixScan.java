@@ -2,7 +2,6 @@ package dev.stator.node.rocks;
 
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
-import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
 
 /**
- * Reads one page of the records with a prefix, in the order of the ring ({@link Storage#scanPrefix}):
+ * Reads one page of the records with a prefix, in the order of the ring ({@link Storage#scanRecords}):
  *
  * <ol>
  *   <li>The index gives all keys of a partition that have the prefix. The first ones by position are read.
@@ -39,7 +38,6 @@ final class PrefixScan {
     private static final int KEYS_PER_MATCH = 8;
 
     private final RocksDB database;
-    private final ColumnFamilyHandle records;
     private final ColumnFamilyHandle notes;
     private final RecordIndex index;
     private final RecordScans scans;
@@ -52,7 +50,6 @@ final class PrefixScan {
             RecordScans scans,
             int partitions) {
         this.database = database;
-        this.records = Objects.requireNonNull(families.get(Family.RECORDS));
         this.notes = Objects.requireNonNull(families.get(Family.NOTES));
         this.index = index;
         this.scans = scans;
@@ -60,34 +57,35 @@ final class PrefixScan {
     }
 
     /** @param span whole partitions */
-    Storage.Scan.Page page(Span span, Key prefix, @Nullable Key after, Storage.PageLimit limit)
+    Storage.Scan.Page page(Span span, Storage.Wanted wanted, @Nullable Key after, Storage.PageLimit limit)
             throws RocksDBException {
         try {
-            return byIndex(span, prefix, after, limit);
+            return byIndex(span, wanted, after, limit);
         } catch (RocksDBException e) { // the damage may be in the index alone
             return scans.scan(Family.RECORDS, span, after, limit);
         }
     }
 
-    private Storage.Scan.Page byIndex(Span span, Key prefix, @Nullable Key after, Storage.PageLimit limit)
+    private Storage.Scan.Page byIndex(Span span, Storage.Wanted wanted, @Nullable Key after, Storage.PageLimit limit)
             throws RocksDBException {
+        Key prefix = wanted.prefix().orElseThrow();
         int first = Math.max(partitionAt(span.first()), after == null ? 0 : after.partition(partitions));
         List<Storage.Entry> entries = new ArrayList<>();
         long bytes = 0;
         for (int partition = first; partition <= partitionAt(span.last()); partition++) {
             Span one = Span.of(partition, partitions);
-            if (!index.isCompleteUpTo(one.last()) || hasManyMatches(partition, prefix)) {
+            if (!index.hasNamesUpTo(one.last()) || hasManyMatches(partition, prefix)) {
                 return entries.isEmpty()
-                        ? scans.scan(Family.RECORDS, new Span(one.first(), span.last()), after, limit)
+                        ? scans.records(new Span(one.first(), span.last()), wanted.values(), after, limit)
                         : new Storage.Scan.Page(entries, false);
             }
             for (Key key : firstMatches(partition, prefix, after, limit.entriesMax() + 1)) {
                 if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
                     return new Storage.Scan.Page(entries, false);
                 }
-                bytes += read(key, entries);
+                bytes += read(key, wanted.values(), entries);
             }
-            if (partition - first >= PARTITIONS_MAX - 1 && one.last() != span.last() && endAt(one, entries)) {
+            if (partition - first >= PARTITIONS_MAX - 1 && one.last() != span.last() && endAt(one, wanted, entries)) {
                 return new Storage.Scan.Page(entries, false);
             }
         }
@@ -136,32 +134,24 @@ final class PrefixScan {
         return first;
     }
 
-    /** Adds the key's record and returns its size. A key that was purged a moment ago is added as absent. */
-    private long read(Key key, List<Storage.Entry> entries) throws RocksDBException {
-        byte @Nullable [] value = database.get(records, RecordKey.of(key));
-        entries.add(new Storage.Entry(
-                key, value == null ? new Storage.Lookup.Found(StoredRecord.ABSENT) : RocksStorage.decoded(value)));
-        return value == null ? 0 : value.length;
+    /** Adds the key's record and returns the size of its values. A key that was purged a moment ago is absent. */
+    private long read(Key key, boolean values, List<Storage.Entry> entries) throws RocksDBException {
+        Storage.Lookup record = scans.record(key, values);
+        entries.add(new Storage.Entry(key, record));
+        return record instanceof Storage.Lookup.Found found
+                ? found.record().state().valueBytes()
+                : 0;
     }
 
     /** Ends the page with the last record of the partition. Returns false if the page is still empty. */
-    private boolean endAt(Span partition, List<Storage.Entry> entries) throws RocksDBException {
-        try (Cursor all = new Cursor(
-                database,
-                records,
-                RecordKey.before(partition.first()),
-                RecordKey.after(partition.last()),
-                false,
-                null)) {
-            Key last = all.atLast().isValid() ? RecordKey.read(all.key()) : null;
-            if (last != null
-                    && (entries.isEmpty()
-                            || Storage.SCAN_ORDER.compare(
-                                            last,
-                                            entries.get(entries.size() - 1).key())
-                                    > 0)) {
-                entries.add(new Storage.Entry(last, RocksStorage.decoded(all.value())));
-            }
+    private boolean endAt(Span partition, Storage.Wanted wanted, List<Storage.Entry> entries) throws RocksDBException {
+        Key last = scans.lastKey(partition);
+        if (last != null
+                && (entries.isEmpty()
+                        || Storage.SCAN_ORDER.compare(
+                                        last, entries.get(entries.size() - 1).key())
+                                > 0)) {
+            read(last, wanted.values(), entries);
         }
         return !entries.isEmpty();
     }

@@ -30,25 +30,45 @@ final class RecordIndex {
     /** Exists while the indexes are built, and has the position before which they are complete. */
     private static final byte[] BUILT_NOTE = NoteKey.of("index.built");
 
+    /** Exists while the index by position is built beside a complete index of names. */
+    private static final byte[] NAMED_NOTE = NoteKey.of("index.named");
+
+    /** Which of the indexes the release that wrote last has kept in step with the records. */
+    enum Kept {
+        NONE,
+        NAMES,
+        BOTH
+    }
+
     private final RocksDB database;
     private final ColumnFamilyHandle notes;
+    private final boolean hasAllNames;
     private volatile OptionalLong missingFrom;
     private @Nullable Set<ByteBuffer> changed; // since the page began; null without one, or after a drop
 
-    /** @param isOutdated whether records may have changed without their entries, as under an older release */
-    RecordIndex(RocksDB database, ColumnFamilyHandle notes, boolean isOutdated) throws RocksDBException {
+    RecordIndex(RocksDB database, ColumnFamilyHandle notes, Kept kept) throws RocksDBException {
         this.database = database;
         this.notes = notes;
-        if (isOutdated) {
-            try (WriteBatch batch = new WriteBatch()) {
-                batch.deleteRange(notes, IndexKey.FIRST, IndexKey.END);
-                write(batch, OptionalLong.of(0));
-            }
+        if (kept != Kept.BOTH) {
+            discard(kept == Kept.NAMES && database.get(notes, BUILT_NOTE) == null);
         }
+        hasAllNames = database.get(notes, NAMED_NOTE) != null;
         byte @Nullable [] built = database.get(notes, BUILT_NOTE);
         missingFrom = built == null
                 ? OptionalLong.empty()
                 : OptionalLong.of(ByteBuffer.wrap(built).getLong());
+    }
+
+    private void discard(boolean keepsNames) throws RocksDBException {
+        try (WriteBatch batch = new WriteBatch()) {
+            batch.deleteRange(notes, IndexKey.FIRST, keepsNames ? IndexKey.FIRST_NAME : IndexKey.END);
+            if (keepsNames) {
+                batch.put(notes, NAMED_NOTE, new byte[1]);
+            } else {
+                batch.delete(notes, NAMED_NOTE);
+            }
+            write(batch, OptionalLong.of(0));
+        }
     }
 
     /** The first position whose records may have no entries; empty if the indexes are complete. Any thread. */
@@ -60,6 +80,11 @@ final class RecordIndex {
     boolean isCompleteUpTo(long position) {
         OptionalLong missing = missingFrom;
         return missing.isEmpty() || Long.compareUnsigned(position, missing.getAsLong()) < 0;
+    }
+
+    /** Any thread. */
+    boolean hasNamesUpTo(long position) {
+        return hasAllNames || isCompleteUpTo(position);
     }
 
     /** The share of the ring that is indexed, 0 to 1. Any thread. */
@@ -119,6 +144,7 @@ final class RecordIndex {
                     ByteBuffer.allocate(Long.BYTES).putLong(next.getAsLong()).array());
         } else {
             batch.delete(notes, BUILT_NOTE);
+            batch.delete(notes, NAMED_NOTE);
         }
         try (WriteOptions options = new WriteOptions()) {
             database.write(options, batch);

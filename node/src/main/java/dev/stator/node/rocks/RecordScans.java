@@ -6,7 +6,6 @@ import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.LeafSum;
 import dev.stator.ring.Key;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +21,8 @@ import org.rocksdb.Snapshot;
 
 /** Reads ranges of records, leaves and sums. Any thread; blocks. */
 final class RecordScans {
+    private static final int SMALL_READS_MIN = 4;
+
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final RecordIndex index;
@@ -42,8 +43,7 @@ final class RecordScans {
         byte[] from = RecordKey.before(span.first());
         byte[] to = RecordKey.after(span.last());
         if (after != null && Long.compareUnsigned(after.position(), span.first()) >= 0) {
-            byte[] skipped = RecordKey.of(after);
-            from = Arrays.copyOf(skipped, skipped.length + 1);
+            from = Cursor.next(RecordKey.of(after));
         }
         List<Storage.Entry> entries = new ArrayList<>();
         if (Arrays.compareUnsigned(from, to) >= 0) {
@@ -61,11 +61,79 @@ final class RecordScans {
                 if (key != null) {
                     byte[] value = records.value();
                     bytes += (long) encoded.length + value.length;
-                    entries.add(new Storage.Entry(key, RocksStorage.decoded(value)));
+                    entries.add(new Storage.Entry(key, PointReads.decoded(value)));
                 }
             }
         }
         return new Storage.Scan.Page(entries, true);
+    }
+
+    /** One page of the records. Without {@code values} it comes from the index, if that spares reading them. */
+    Storage.Scan.Page records(Span span, boolean values, @Nullable Key after, Storage.PageLimit limit)
+            throws RocksDBException {
+        Storage.Scan.Page metadata = values || !index.isCompleteUpTo(span.last()) ? null : metadata(span, after, limit);
+        return metadata == null ? scan(Family.RECORDS, span, after, limit) : metadata;
+    }
+
+    /** Null if the index is damaged, or if most records are small: a scan reads them faster than one by one. */
+    private Storage.Scan.@Nullable Page metadata(Span span, @Nullable Key after, Storage.PageLimit limit) {
+        byte[] from = IndexKey.before(span.first());
+        byte[] to = IndexKey.after(span.last());
+        if (after != null && Long.compareUnsigned(after.position(), span.first()) >= 0) {
+            from = Cursor.next(IndexKey.of(after));
+        }
+        List<Storage.Entry> entries = new ArrayList<>();
+        if (Arrays.compareUnsigned(from, to) >= 0) {
+            return new Storage.Scan.Page(entries, true);
+        }
+        long bytes = 0;
+        int small = 0;
+        try (Cursor indexed = cursor(Family.NOTES, from, to, false, null)) {
+            for (indexed.atFirst(); indexed.isValid(); indexed.next()) {
+                if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
+                    return new Storage.Scan.Page(entries, false);
+                }
+                byte[] encoded = IndexKey.recordKeyOf(indexed.key());
+                byte[] entry = indexed.value();
+                Key key = Objects.requireNonNull(RecordKey.read(encoded));
+                Storage.Lookup record = IndexEntry.metadata(entry);
+                if (!(record instanceof Storage.Lookup.Found)) {
+                    if (++small > SMALL_READS_MIN + entries.size() / 2) {
+                        return null;
+                    }
+                    record = record(key);
+                }
+                bytes += (long) encoded.length + entry.length;
+                entries.add(new Storage.Entry(key, record));
+            }
+        } catch (RocksDBException e) {
+            return null;
+        }
+        return new Storage.Scan.Page(entries, true);
+    }
+
+    /** The record of a key. Without {@code values} it is the metadata, if the index has that. */
+    Storage.Lookup record(Key key, boolean values) throws RocksDBException {
+        byte @Nullable [] entry = values ? null : database.get(handle(Family.NOTES), IndexKey.of(key));
+        return entry != null && IndexEntry.metadata(entry) instanceof Storage.Lookup.Found found ? found : record(key);
+    }
+
+    private Storage.Lookup record(Key key) throws RocksDBException {
+        byte @Nullable [] value = database.get(handle(Family.RECORDS), RecordKey.of(key));
+        return value == null ? PointReads.ABSENT : PointReads.decoded(value);
+    }
+
+    /** The last key of a span; null if it has none. */
+    @Nullable
+    Key lastKey(Span span) throws RocksDBException {
+        boolean isIndexed = index.isCompleteUpTo(span.last());
+        try (Cursor keys = isIndexed
+                ? cursor(Family.NOTES, IndexKey.before(span.first()), IndexKey.after(span.last()), false, null)
+                : cursor(Family.RECORDS, RecordKey.before(span.first()), RecordKey.after(span.last()), false, null)) {
+            return keys.atLast().isValid()
+                    ? RecordKey.read(isIndexed ? IndexKey.recordKeyOf(keys.key()) : keys.key())
+                    : null;
+        }
     }
 
     Map<Integer, LeafSum> leaves(int partition) throws RocksDBException {
@@ -81,7 +149,7 @@ final class RecordScans {
 
     /**
      * See {@link Storage#readParts}. The parts of whole leaves count only if they add up to these leaves. They do not
-     * if a record was unreadable, or if two keys have one position.
+     * if a record was unreadable.
      */
     Storage.Leaves.Found parts(Arc arc) throws RocksDBException {
         if (!index.isCompleteUpTo(arc.last())) {
@@ -90,10 +158,9 @@ final class RecordScans {
         long[] sums = new long[Arc.PARTS];
         Snapshot snapshot = database.getSnapshot();
         try (Cursor entries =
-                cursor(Family.NOTES, IndexKey.sum(arc.first()), IndexKey.afterSum(arc.last()), true, snapshot)) {
+                cursor(Family.NOTES, IndexKey.before(arc.first()), IndexKey.after(arc.last()), true, snapshot)) {
             for (entries.atFirst(); entries.isValid(); entries.next()) {
-                sums[arc.partOf(IndexKey.positionOf(entries.key()))] +=
-                        ByteBuffer.wrap(entries.value()).getLong();
+                sums[arc.partOf(IndexKey.positionOf(entries.key()))] += IndexEntry.sum(entries.value());
             }
             if (arc.bits() <= leafBits && !addUpToLeaves(sums, arc, snapshot)) {
                 return Storage.Leaves.Found.UNKNOWN;

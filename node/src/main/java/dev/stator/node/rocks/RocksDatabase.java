@@ -109,8 +109,8 @@ final class RocksDatabase implements AutoCloseable {
             manifest.update(database);
 
             int partitions = directory.settings().partitions();
-            index = new RecordIndex(
-                    database, handle(Family.NOTES), directory.acceptsLoss() || RocksLog.isUnindexed(database));
+            RecordIndex.Kept kept = directory.acceptsLoss() ? RecordIndex.Kept.NONE : GroupCount.indexesKept(database);
+            index = new RecordIndex(database, handle(Family.NOTES), kept);
             scans = new RecordScans(database, families, index, partitions);
             prefixes = new PrefixScan(database, families, index, scans, partitions);
             log = own(new RocksLog(database, families, index, mark, manifest, buffersLog, directory.acceptsLoss()));

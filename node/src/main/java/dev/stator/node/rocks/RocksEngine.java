@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -42,6 +43,7 @@ public final class RocksEngine implements AutoCloseable {
     private final RocksDatabase database;
     private final GroupCommit groupCommit;
     private final CommitCounters counters;
+    private final PointReads.ReadCounters readCounters = new PointReads.ReadCounters(new LongAdder(), new LongAdder());
     private final ReadPool readPool;
     private final ReadPool scanPool;
     private final IndexBuilder indexBuilder;
@@ -136,6 +138,20 @@ public final class RocksEngine implements AutoCloseable {
     /** Any thread. */
     public RocksStatistics statistics() {
         return counters.statistics(queuedBytes());
+    }
+
+    /** How many single records the read threads have read, with their values. Any thread. */
+    public long recordReads() {
+        return readCounters.records().sum();
+    }
+
+    /** How often the read threads have read the metadata of a single record. Any thread. */
+    public long metadataReads() {
+        return readCounters.metadata().sum();
+    }
+
+    PointReads.ReadCounters readCounters() {
+        return readCounters;
     }
 
     /** How long RocksDB has delayed or stopped writes, because flushes or compaction were behind. Any thread. */

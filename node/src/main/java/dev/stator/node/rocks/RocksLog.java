@@ -2,12 +2,10 @@ package dev.stator.node.rocks;
 
 import dev.stator.node.rollback.RollbackGuard;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -19,15 +17,6 @@ import org.rocksdb.WriteOptions;
  * number, and {@link SyncedMark} holds the number of the last synced group outside of the database.
  */
 final class RocksLog implements CommitLog, AutoCloseable {
-    /** Shorter than any {@link RecordKey}, so outside of all partitions. */
-    private static final byte[] GROUPS_KEY = {0};
-
-    /**
-     * The number of groups has one more byte, which says that the group has kept the indexes. Releases without indexes
-     * ignore the byte, and leave it out when they write.
-     */
-    private static final int GROUPS_BYTES = Long.BYTES + 1;
-
     /** More groups than any node syncs in its lifetime. */
     private static final long GROUPS_MAX = 1L << 40;
 
@@ -42,7 +31,6 @@ final class RocksLog implements CommitLog, AutoCloseable {
     private final boolean buffersLog;
     private final WriteOptions writeOptions = new WriteOptions().setSync(false).setDisableWAL(false);
     private final WriteBatch batch = new WriteBatch();
-    private final byte[] groupsValue = new byte[GROUPS_BYTES];
     private final long atStart;
     private final long marked;
     private volatile long groups; // applied since the creation of the database; written by the commit thread
@@ -68,23 +56,16 @@ final class RocksLog implements CommitLog, AutoCloseable {
         this.mark = mark;
         this.manifest = manifest;
         this.buffersLog = buffersLog;
-        byte @Nullable [] counted = database.get(GROUPS_KEY);
-        groups = counted == null ? 0 : ByteBuffer.wrap(counted).getLong();
+        groups = GroupCount.read(database);
         marked = mark.read();
         if (acceptsLoss) {
             skipGroups();
-        } else if (isUnindexed(database)) { // the index has begun anew, and a restart must not make it do so again
-            ByteBuffer.wrap(groupsValue).putLong(groups);
-            database.put(GROUPS_KEY, groupsValue);
+        } else if (GroupCount.indexesKept(database) != RecordIndex.Kept.BOTH) {
+            GroupCount.add(batch, groups); // the indexes have begun anew, and a restart must not make them do so again
+            database.write(writeOptions, batch);
         }
         atStart = groups;
         synced = groups; // RocksDB has written the replayed groups to tables
-    }
-
-    /** Has a release without indexes written the last group? */
-    static boolean isUnindexed(RocksDB database) throws RocksDBException {
-        byte @Nullable [] counted = database.get(GROUPS_KEY);
-        return counted != null && counted.length < GROUPS_BYTES;
     }
 
     /**
@@ -94,10 +75,9 @@ final class RocksLog implements CommitLog, AutoCloseable {
      */
     private void skipGroups() throws RocksDBException, IOException {
         groups = Math.max(Math.max(groups, marked) + GROUPS_MAX, System.currentTimeMillis() << GROUPS_PER_MILLI_BITS);
-        ByteBuffer.wrap(groupsValue).putLong(groups);
         try (WriteBatch skipGroups = new WriteBatch();
                 WriteOptions atOnce = new WriteOptions().setSync(true)) {
-            skipGroups.put(GROUPS_KEY, groupsValue);
+            GroupCount.add(skipGroups, groups);
             skipGroups.delete(
                     Objects.requireNonNull(families.get(Family.NOTES)), NoteKey.of(RollbackGuard.QUARANTINE_NOTE));
             database.write(atOnce, skipGroups);
@@ -144,8 +124,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
                 return;
             }
             long next = groups + 1;
-            ByteBuffer.wrap(groupsValue).putLong(next);
-            batch.put(GROUPS_KEY, groupsValue);
+            GroupCount.add(batch, next);
             database.write(writeOptions, batch);
             groups = next;
         } catch (RocksDBException e) {

@@ -6,7 +6,6 @@ import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.ByteSink;
-import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import dev.stator.ring.RingState;
@@ -21,9 +20,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Holder;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +30,6 @@ import org.slf4j.LoggerFactory;
  * once per write. Writes that may wait join the batch of a later turn.
  */
 final class RocksStorage implements Storage {
-    private static final Lookup NOT_IN_MEMORY = new Lookup.NotInMemory();
-    private static final Lookup ABSENT = new Lookup.Found(StoredRecord.ABSENT);
-
     private static final Logger log = LoggerFactory.getLogger(RocksStorage.class);
     private static final int LARGE_BYTES = 256 * 1024;
     private static final int LOOP_WAIT_MILLIS = 2_000; // the loop may have ended
@@ -44,7 +38,7 @@ final class RocksStorage implements Storage {
 
     private final RocksEngine engine;
     private final ShardLoop loop;
-    private final Holder<byte[]> found = new Holder<>();
+    private final PointReads reads;
     private final LongConsumer whenSettled = this::settled;
     private final AtomicLong queuedBytes = new AtomicLong(); // written by the loop only
     private ByteSink sink = new ByteSink(4 * 1024);
@@ -55,32 +49,29 @@ final class RocksStorage implements Storage {
     RocksStorage(RocksEngine engine, ShardLoop loop) {
         this.engine = engine;
         this.loop = loop;
+        this.reads = new PointReads(engine.database(), engine.readCounters());
     }
 
     @Override
     public Lookup lookup(Table table, Key key) {
-        if (isClosed) {
-            return new Lookup.Failed(RocksEngine.CLOSED);
-        }
-        found.setValue(null);
-        if (!engine.database().mayExistInMemory(Family.of(table), RecordKey.of(key), found)) {
-            return ABSENT;
-        }
-        byte[] value = found.getValue();
-        return value == null ? NOT_IN_MEMORY : decoded(value);
+        return isClosed ? new Lookup.Failed(RocksEngine.CLOSED) : reads.lookup(Family.of(table), key);
     }
 
     @Override
     public void read(Table table, Key key, Consumer<Lookup> then) {
-        readFromDisk(engine::read, then, Lookup.Failed::new, () -> {
-            try {
-                byte[] value = engine.database().get(Family.of(table), RecordKey.of(key));
-                return value == null ? ABSENT : decoded(value);
-            } catch (RocksDBException e) {
-                boolean isDamaged = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
-                return new Lookup.Failed("read error: " + e.getMessage(), isDamaged);
-            }
-        });
+        readFromDisk(engine::read, then, Lookup.Failed::new, () -> reads.read(Family.of(table), key));
+    }
+
+    @Override
+    public Lookup lookupMetadata(Key key) {
+        return isClosed ? new Lookup.Failed(RocksEngine.CLOSED) : reads.lookupMetadata(key);
+    }
+
+    @Override
+    public void readMetadata(Key key, Consumer<Lookup> then) {
+        DiskRead<Lookup> read =
+                reads.usesIndex() ? () -> reads.readMetadata(key) : () -> reads.read(Family.RECORDS, key);
+        readFromDisk(engine::read, answer -> then.accept(reads.noted(answer)), Lookup.Failed::new, read);
     }
 
     @Override
@@ -91,10 +82,12 @@ final class RocksStorage implements Storage {
     }
 
     @Override
-    public void scanPrefix(Span span, Key prefix, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
-        readFromDisk(engine::scan, then, Scan.Failed::new, () -> engine.database()
-                .prefixes()
-                .page(span, prefix, after, limit));
+    public void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        RocksDatabase database = engine.database();
+        DiskRead<Scan> read = wanted.prefix().isPresent()
+                ? () -> database.prefixes().page(span, wanted, after, limit)
+                : () -> database.scans().records(span, wanted.values(), after, limit);
+        readFromDisk(engine::scan, then, Scan.Failed::new, read);
     }
 
     @Override
@@ -174,14 +167,6 @@ final class RocksStorage implements Storage {
         return answer instanceof Lookup.Found found && found.record().state().valueBytes() >= LARGE_BYTES;
     }
 
-    static Lookup decoded(byte[] value) {
-        try {
-            return new Lookup.Found(StoredRecord.decoded(value));
-        } catch (MalformedBytesException e) {
-            return new Lookup.Failed("corrupt record: " + e.getMessage(), true);
-        }
-    }
-
     @Override
     public void write(List<Change> batch, Progress progress) {
         gather(encoded(batch, progress), false);
@@ -212,7 +197,8 @@ final class RocksStorage implements Storage {
 
     private void index(Change change, List<QueuedWrite.Encoded> changes) {
         if (change instanceof Change.Put put && put.table() == Table.RECORDS) {
-            changes.add(IndexKey.sumEntry(put.key(), put.record()));
+            sink = sink.emptied(SINK_BYTES_MAX);
+            changes.add(IndexKey.entry(put.key(), IndexEntry.of(put.key(), put.record(), sink)));
             if (put.mayBeNew()) {
                 changes.add(IndexKey.nameEntry(put.key(), engine.partitions()));
             }

@@ -28,8 +28,8 @@ import org.rocksdb.WALRecoveryMode;
  * <ul>
  *   <li><b>One writer thread</b> (group commit's): concurrent memtable writes and pipelined writes would cost
  *       synchronisation and gain nothing.
- *   <li><b>Bloom filters for the memtables and tables of records and hints</b>: a read of an absent key loads no block.
- *       Leaves and notes are read by range, which filters do not help.
+ *   <li><b>Bloom filters for the memtables and tables</b>: a read of an absent key loads no block.
+ *       Leaves are read by range, which filters do not help.
  *   <li><b>Point-in-time recovery of the log</b>: replay ends at the first incomplete record, so RocksDB accepts every
  *       torn tail that a power loss leaves, even one with holes. The stricter modes refuse such a tail, or cannot
  *       recycle log files. {@link SyncedMark} detects a log that was cut in its middle.
@@ -103,8 +103,10 @@ final class Tuning implements AutoCloseable {
                         .setBlobFileSize(options.tableBytes())
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
             case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));
-            case LEAVES, NOTES ->
-                leveled(family, own(new ColumnFamilyOptions())).setTableFormatConfig(tables());
+            case NOTES ->
+                readByKey(leveled(family, own(new ColumnFamilyOptions())))
+                        .setBottommostCompressionType(CompressionType.NO_COMPRESSION);
+            case LEAVES -> leveled(family, own(new ColumnFamilyOptions())).setTableFormatConfig(tables());
         };
     }
 

@@ -40,6 +40,11 @@ public record StoredRecord(KeyState state, @Nullable Actor localActor, Mark mark
         return apart == state ? this : new StoredRecord(apart, localActor, mark);
     }
 
+    /** The metadata of the record: all but the bytes of its values. */
+    public StoredRecord withoutBytes() {
+        return new StoredRecord(state.withoutBytes(), localActor, mark);
+    }
+
     public StoredRecord withMark(Mark next) {
         return new StoredRecord(state, localActor, next);
     }
@@ -49,8 +54,9 @@ public record StoredRecord(KeyState state, @Nullable Actor localActor, Mark mark
         return encoded(new ByteSink(expectedBytes()));
     }
 
-    /** The same, written into an empty sink that the caller uses for many records. */
+    /** The same, behind what the sink has. The caller uses the sink for many records. */
     public byte[] encoded(ByteSink sink) {
+        int from = sink.length();
         sink.int8(FORMAT);
         StateCodec.write(state, sink);
         sink.int8((localActor == null ? 0 : WITH_ACTOR) | kindOf(mark));
@@ -67,7 +73,7 @@ public record StoredRecord(KeyState state, @Nullable Actor localActor, Mark mark
                     .varint(past.agreement().sweep());
         }
         CRC32C crc = new CRC32C();
-        crc.update(sink.array(), 0, sink.length());
+        crc.update(sink.array(), from, sink.length() - from);
         sink.int32((int) crc.getValue());
         return sink.toByteArray();
     }
@@ -90,15 +96,21 @@ public record StoredRecord(KeyState state, @Nullable Actor localActor, Mark mark
      * @throws MalformedBytesException if {@link #encoded} did not write these bytes: a read error, never "absent"
      */
     public static StoredRecord decoded(byte[] bytes) {
-        if (bytes.length < 5) {
-            throw new MalformedBytesException("a record of " + bytes.length + " bytes");
+        return decoded(bytes, 0);
+    }
+
+    /** Decodes a record that begins at {@code from}, and ends with the array. */
+    public static StoredRecord decoded(byte[] bytes, int from) {
+        int checked = bytes.length - from - Integer.BYTES;
+        if (checked < 1) {
+            throw new MalformedBytesException("a record of " + (bytes.length - from) + " bytes");
         }
         CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, bytes.length - 4);
-        if ((int) crc.getValue() != new ByteSource(bytes, bytes.length - 4, 4).int32()) {
+        crc.update(bytes, from, checked);
+        if ((int) crc.getValue() != new ByteSource(bytes, from + checked, Integer.BYTES).int32()) {
             throw new MalformedBytesException("a record's checksum is wrong");
         }
-        ByteSource source = ByteSource.lent(bytes, 0, bytes.length - 4);
+        ByteSource source = ByteSource.lent(bytes, from, checked);
         int format = source.int8();
         if (format != FORMAT) {
             throw new MalformedBytesException("a record of format " + format);

@@ -113,9 +113,16 @@ class OverloadStoriesTest {
         Story.Node node = story.node("A");
         remembersLarge(node);
 
-        story.hold(Reply.State.class);
+        List<Long> sentBytes = new ArrayList<>();
+        story.onTheWay(message -> {
+            if (message instanceof Reply.State reply) {
+                sentBytes.add(reply.state().valueBytes());
+            }
+            return message;
+        });
 
-        assertThat(node.startGet(Story.KEY)).hasSize(1).allMatch(outcome -> outcome instanceof ReadOutcome.Answer);
+        assertThat(node.got().values()).hasSize(1);
+        assertThat(sentBytes).containsExactly(0L);
     }
 
     @Test

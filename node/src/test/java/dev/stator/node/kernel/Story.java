@@ -301,6 +301,7 @@ public final class Story {
         final DiskId id;
         public final MemoryTables disk = new MemoryTables();
         final Set<Key> damaged = new HashSet<>();
+        final Set<Key> damagedMetadata = new HashSet<>();
         final Set<Key> unreadable = new HashSet<>(); // for now
         long cacheBytes;
         long lateMillis; // of its loop, in sum
@@ -310,6 +311,8 @@ public final class Story {
         long settled; // the epoch
         boolean readsWait; // until the disk is released
         boolean readsFail;
+        boolean keepsMetadataIntact; // of damaged records
+        int recordReads;
         boolean scansFail;
         public int scannedEntries;
         long readMillis; // of each read of a record
@@ -590,8 +593,36 @@ public final class Story {
         }
 
         @Override
+        public Lookup lookupMetadata(Key key) {
+            return new Lookup.NotInMemory();
+        }
+
+        @Override
         public void read(Table table, Key key, Consumer<Lookup> then) {
-            Runnable read = () -> then.accept(readsFail ? new Lookup.Failed("told to") : lookupNow(table, key));
+            recordReads++;
+            fromDisk(() -> then.accept(readsFail ? new Lookup.Failed("told to") : lookupNow(table, key)));
+        }
+
+        @Override
+        public void readMetadata(Key key, Consumer<Lookup> then) {
+            fromDisk(() -> then.accept(readsFail ? new Lookup.Failed("told to") : metadataNow(key)));
+        }
+
+        private Lookup metadataNow(Key key) {
+            if (damagedMetadata.contains(key)) {
+                return new Lookup.Failed("bits have flipped", true);
+            }
+            return unreadable.contains(key) || damaged.contains(key) && !keepsMetadataIntact
+                    ? lookupNow(Table.RECORDS, key)
+                    : new Lookup.Found(disk.record(Table.RECORDS, key).withoutBytes());
+        }
+
+        @Override
+        public void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+            scan(Table.RECORDS, span, after, limit, then);
+        }
+
+        private void fromDisk(Runnable read) {
             if (readMillis > 0) {
                 after(readMillis, read);
             } else {
@@ -641,6 +672,7 @@ public final class Story {
                 batch.forEach(change -> {
                     if (change instanceof Change.Put put) {
                         damaged.remove(put.key());
+                        damagedMetadata.remove(put.key());
                     } else if (change instanceof Change.Drop drop) {
                         damaged.remove(drop.key());
                     }

@@ -86,6 +86,22 @@ final class ManualStorage implements Storage {
     }
 
     @Override
+    public Lookup lookupMetadata(Key key) {
+        return isInMemory ? new Lookup.Found(disk.record(Table.RECORDS, key).withoutBytes()) : new Lookup.NotInMemory();
+    }
+
+    @Override
+    public void readMetadata(Key key, Consumer<Lookup> then) {
+        StoredRecord atStart = disk.record(Table.RECORDS, key).withoutBytes();
+        pendingReads.add(() -> then.accept(fails ? new Lookup.Failed("told to") : new Lookup.Found(atStart)));
+    }
+
+    @Override
+    public void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        scan(Table.RECORDS, span, after, limit, then);
+    }
+
+    @Override
     public void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
         pendingReads.add(() -> then.accept(disk.scan(table, span, after, limit)));
     }

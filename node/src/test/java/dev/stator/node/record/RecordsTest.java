@@ -76,7 +76,7 @@ class RecordsTest {
         storage.fails = true;
         records.take(KEY, reader("taker"));
         records.read(KEY, reader("reader"));
-        storage.answerReads();
+        storage.settle();
 
         assertThat(seen).containsExactly("failed: told to", "failed: told to");
     }
@@ -92,38 +92,31 @@ class RecordsTest {
     }
 
     @Test
-    void recordThatFallsOutOfTheCacheKeepsItsMetadata() {
-        Records small = new Records(storage, Table.RECORDS, new NoTelemetry(), 200_000, RecordCompanion.NONE);
-        StoredRecord large = record(StoredRecord.ABSENT, "large", 1_000);
-        for (int i = 0; i < 200; i++) {
-            takeAndWrite(small, Key.of("key" + i), large);
-        }
-        storage.applyAll();
-        storage.reads = 0;
+    void takerGetsTheMetadataWithItsMarkAndReadsNoValue() {
+        StoredRecord marked = FIRST.withMark(Mark.OldTombstones.NOT_AGREED);
+        storage.disk.apply(List.of(new Change.Put(Table.RECORDS, KEY, marked)));
 
-        small.take(Key.of("key20"), reader("taker"));
-        assertThat(((StoredRecord) seen.get(seen.size() - 1)).state().isWhole()).isFalse();
-        assertThat(storage.reads).isZero();
-        small.takeWhole(Key.of("key20"), reader("taker"));
+        records.take(KEY, reader("taker"));
         storage.answerReads();
 
-        assertThat(((StoredRecord) seen.get(seen.size() - 1)).state().isWhole()).isTrue();
+        assertThat(seen).containsExactly("taker", marked);
+        assertThat(((StoredRecord) seen.get(1)).state().isWhole()).isFalse();
+        assertThat(storage.reads).isZero();
     }
 
     @Test
-    void recordThatFallsOutOfTheCacheKeepsItsMark() {
-        Records small = new Records(storage, Table.RECORDS, new NoTelemetry(), 200_000, RecordCompanion.NONE);
-        StoredRecord marked = record(StoredRecord.ABSENT, "large", 1_000).withMark(Mark.OldTombstones.NOT_AGREED);
-        for (int i = 0; i < 200; i++) {
-            takeAndWrite(small, Key.of("key" + i), marked);
-        }
-        storage.applyAll();
+    void takersWaitBehindOneThatNeedsTheBytes() {
+        storage.disk.apply(List.of(new Change.Put(Table.RECORDS, KEY, FIRST)));
+        records.take(KEY, reader("first"));
+        records.takeWhole(KEY, writer(SECOND));
+        records.take(KEY, reader("third"));
 
-        small.take(Key.of("key20"), reader("taker"));
+        storage.answerReads();
+        assertThat(seen).containsExactly("first", FIRST);
+        storage.answerReads();
 
-        StoredRecord taken = (StoredRecord) seen.get(seen.size() - 1);
-        assertThat(taken.state().isWhole()).isFalse();
-        assertThat(taken.mark()).isEqualTo(Mark.OldTombstones.NOT_AGREED);
+        assertThat(seen).containsExactly("first", FIRST, FIRST, "third", SECOND);
+        assertThat(((StoredRecord) seen.get(2)).state().isWhole()).isTrue();
     }
 
     @Test

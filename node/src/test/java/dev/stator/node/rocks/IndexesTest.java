@@ -15,10 +15,11 @@ import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -120,7 +121,7 @@ class IndexesTest extends OpenEngine {
     @Test
     void pageLeavesOutWhatWasWrittenOrDroppedSinceItWasRead() throws RocksDBException {
         RecordIndex index = engine.database().index();
-        List<QueuedWrite.Encoded> page = List.of(IndexKey.sumEntry(Key.of("k0"), TestRecords.record("old")));
+        List<QueuedWrite.Encoded> page = List.of(IndexKey.entry(Key.of("k0"), IndexEntry.UNREADABLE));
 
         index.beginPage();
         putAll("k", 1, "new");
@@ -191,7 +192,10 @@ class IndexesTest extends OpenEngine {
                         LeafKey.of(leaf.leaf()),
                         LeafKey.encoded(leaf.sum()));
             }
-            database.put(new byte[] {0}, Arrays.copyOf(database.get(new byte[] {0}), Long.BYTES));
+            long groups = ByteBuffer.wrap(database.get(new byte[] {0})).getLong();
+            database.put(
+                    new byte[] {0},
+                    ByteBuffer.allocate(Long.BYTES).putLong(groups + 1).array());
             handles.forEach(ColumnFamilyHandle::close);
         }
         reopen();
@@ -239,9 +243,9 @@ class IndexesTest extends OpenEngine {
             Key after = keys.isEmpty() ? null : keys.get(keys.size() - 1);
             CompletableFuture<Storage.Scan> scanned = new CompletableFuture<>();
             shard.onLoop(() -> {
-                shard.storage()
-                        .scanPrefix(
-                                Span.ALL, prefix, after, new Storage.PageLimit(pageKeys, 1 << 20), scanned::complete);
+                Storage.Wanted wanted = new Storage.Wanted(Optional.of(prefix), false);
+                Storage.PageLimit limit = new Storage.PageLimit(pageKeys, 1 << 20);
+                shard.storage().scanRecords(Span.ALL, wanted, after, limit, scanned::complete);
                 return true;
             });
             page = (Storage.Scan.Page) TestShard.await(scanned);

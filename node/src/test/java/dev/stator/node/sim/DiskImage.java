@@ -16,6 +16,9 @@ final class DiskImage {
     /** The keys of records with flipped bits. */
     final Set<Key> damaged;
 
+    /** The keys whose metadata, which is stored apart, has flipped bits. */
+    final Set<Key> damagedMetadata = new HashSet<>();
+
     @Nullable
     RingState ring;
 
@@ -34,6 +37,7 @@ final class DiskImage {
 
     DiskImage copy() {
         DiskImage copy = new DiskImage(tables.copy(), new HashSet<>(damaged));
+        copy.damagedMetadata.addAll(damagedMetadata);
         copy.ring = ring;
         copy.boots = boots;
         copy.groups = groups;
@@ -46,10 +50,13 @@ final class DiskImage {
         for (Change change : changes) {
             if (change instanceof Change.Put put && put.table() == Table.RECORDS) {
                 damaged.remove(put.key());
+                damagedMetadata.remove(put.key());
             } else if (change instanceof Change.Drop drop && drop.table() == Table.RECORDS) {
                 damaged.remove(drop.key());
+                damagedMetadata.remove(drop.key());
             } else if (change instanceof Change.DropPartition drop) {
                 damaged.removeIf(drop.span()::contains);
+                damagedMetadata.removeIf(drop.span()::contains);
             }
         }
     }

@@ -281,13 +281,17 @@ final class SimDisk {
         applied = new DiskImage();
     }
 
-    /** Flips bits of some records, each with this probability. */
+    /** Flips bits of some records, and of some metadata, each with this probability. */
     void flipBits(double share) {
         for (Key key : durable.tables.all(Table.RECORDS).keySet()) {
             if (chance.happens(share)) {
                 applied.damaged.add(key);
                 durable.damaged.add(key);
                 flippedAt.computeIfAbsent(key, any -> new ArrayList<>()).add(scheduler.now());
+            }
+            if (chance.happens(share)) {
+                applied.damagedMetadata.add(key);
+                durable.damagedMetadata.add(key);
             }
         }
     }
@@ -303,6 +307,10 @@ final class SimDisk {
 
     boolean isDamaged(Key key) {
         return applied.damaged.contains(key);
+    }
+
+    boolean hasDamagedMetadata(Key key) {
+        return applied.damagedMetadata.contains(key);
     }
 
     boolean isAnyDamaged() {

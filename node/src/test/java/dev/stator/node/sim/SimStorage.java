@@ -46,6 +46,33 @@ final class SimStorage implements Storage {
         inReadPool(then, () -> readNow(table, key));
     }
 
+    @Override
+    public Lookup lookupMetadata(Key key) {
+        return metadataNow(key) instanceof Lookup.Found found && chance.happens(cluster.swarm().inMemory)
+                ? found
+                : new Lookup.NotInMemory();
+    }
+
+    @Override
+    public void readMetadata(Key key, Consumer<Lookup> then) {
+        inReadPool(then, () -> metadataNow(key));
+    }
+
+    /** A quarter of the keys stand for small records and those that are not indexed yet, which are read whole. */
+    private Lookup metadataNow(Key key) {
+        if (disk.hasDamagedMetadata(key)) {
+            cluster.history().count("damaged metadata read");
+            return new Lookup.Failed("bits have flipped", true);
+        }
+        if (key.position() % 4 == 0 || disk.isUnreadable(key)) {
+            return readNow(Table.RECORDS, key);
+        }
+        if (disk.isDamaged(key)) {
+            cluster.history().count("metadata of a damaged record read");
+        }
+        return new Lookup.Found(disk.applied().record(Table.RECORDS, key).withoutBytes());
+    }
+
     private boolean isDamaged(Table table, Key key) {
         return table == Table.RECORDS && disk.isDamaged(key);
     }
@@ -61,6 +88,16 @@ final class SimStorage implements Storage {
 
     @Override
     public void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        scan(table, span, true, after, limit, then);
+    }
+
+    @Override
+    public void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+        scan(Table.RECORDS, span, wanted.values(), after, limit, then);
+    }
+
+    private void scan(
+            Table table, Span span, boolean values, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
         inReadPool(then, () -> {
             if (disk.isUnreadable()) {
                 return new Scan.Failed(BAD_SECTOR);
@@ -68,10 +105,12 @@ final class SimStorage implements Storage {
             Scan.Page page = disk.applied().scan(table, span, after, limit);
             List<Entry> entries = new ArrayList<>();
             for (Entry entry : page.entries()) {
-                entries.add(
-                        isDamaged(table, entry.key()) || disk.isUnreadable(entry.key())
-                                ? new Entry(entry.key(), readNow(table, entry.key()))
-                                : entry);
+                Key key = entry.key();
+                if (!values && metadataNow(key) instanceof Lookup.Found metadata) {
+                    entries.add(new Entry(key, metadata));
+                } else {
+                    entries.add(new Entry(key, readNow(table, key)));
+                }
             }
             return new Scan.Page(entries, page.isLast());
         });

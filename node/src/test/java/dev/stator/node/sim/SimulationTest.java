@@ -42,6 +42,8 @@ class SimulationTest {
             "TREE_DIFFERENCE",
             "LEAF_COUNTED",
             "RECORD_HEALED",
+            "damaged metadata read",
+            "metadata of a damaged record read",
             "PEER_SLOW",
             "DISK_SCARCE",
             "DISK_FULL",

@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
  */
 public enum NodeCollector {
     /** G1, also with one processor or little memory. */
-    POD("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20"),
+    POD("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20", "-XX:G1HeapRegionSize=4m"),
 
     /** The serial collector, which is the default under a small memory limit. G1 needs more native memory. */
     SMALL_POD,
 
     /** G1. The young generation has no fixed size, since G1 meets its pause goal by resizing it. */
-    LOCAL("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20"),
+    LOCAL("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20", "-XX:G1HeapRegionSize=4m"),
 
     /** The serial collector, which needs the least memory and no threads where many nodes share a machine. */
     LOCAL_AMONG_MANY("-XX:+NeverActAsServerClassMachine", "-Xmn24m");

@@ -22,9 +22,11 @@ final class ReadMutants {
                     .foundBy(30)
                     .in(
                             "coordinator/ReadOperation",
-                            "likelyOwn = null; // owners with an equal state must send it now\n"
-                                    + "                    askOneMore();",
-                            "answer(context.self(), KeyState.EMPTY);"),
+                            "if (thisRound == round) {\n                    askOneMore();",
+                            "if (thisRound == round) {\n                    answer(context.self(), KeyState.EMPTY);"),
+            breaking("rule 10: metadata counts only with its bytes", "other versions are not fetched")
+                    .foundBy(3)
+                    .in("coordinator/ReadOperation", "send(from, true);", "answer(from, decision.merged());"),
             breaking("rule 10: R owners", "read is content with R-1 answers")
                     .foundBy(3)
                     .in(

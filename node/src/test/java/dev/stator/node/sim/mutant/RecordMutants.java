@@ -17,8 +17,10 @@ final class RecordMutants {
                                     + "        if (newest == null && newest != null) {"),
             breaking("rule 4: a key with a read in flight is taken", "takers do not wait for each other's read")
                     .foundBy(11)
-                    .in("record/Records", "if (queue != null) {", "if (queue == null && queue != null) {")
-                    .in("record/Records", "if (changed != null) {", "if (changed == null && changed != null) {"),
+                    .in("record/Records", "if (queue != null) {", "if (queue == null && queue != null) {"),
+            breaking("rule 4: a key with a read in flight is taken", "takers that waited start from one state")
+                    .foundBy(11)
+                    .in("record/Records", "if (!takeAtOnce(key, waiter)) {", "if (waiter != null) {"),
             breaking("rule 4: a local read error is never empty", "read error = empty")
                     .foundBy(9)
                     .in("record/Records", "reader.failed(failed.reason());", "reader.found(StoredRecord.ABSENT);"),

@@ -80,7 +80,7 @@ final class ReplicaMutants {
                                     + "            } else if (record.keeps(merged)) {"),
             breaking("§2: \"the same\" only for the same digest", "replica always says that it has the same")
                     .foundBy(3)
-                    .in("replica/Replica", "&& request.digest() == state.digest();", ";"));
+                    .in("replica/Replica", "if (request.digest() == state.digest()) {", "if (state != null) {"));
 
     private ReplicaMutants() {}
 }
