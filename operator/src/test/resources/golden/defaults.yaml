@@ -128,7 +128,7 @@ spec:
   template:
     metadata:
       annotations:
-        stator.dev/template: "e9cf133da49ff77d"
+        stator.dev/template: "a4d7c0154c0b7dca"
         stator.dev/asked: "0c4587d46b7a80c0"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -226,7 +226,8 @@ spec:
             \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
             \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
             \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
-            \ -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
+            \ -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=1\
+            \ -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         image: "stator-node:1"
         livenessProbe:
           failureThreshold: 6

@@ -192,7 +192,7 @@ spec:
       annotations:
         note: "1"
         stator.dev/restart: "monday"
-        stator.dev/template: "fc7627f7a103af19"
+        stator.dev/template: "b050d95093b25c51"
         stator.dev/asked: "e736d8eec47e2e54"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -293,7 +293,8 @@ spec:
             \ -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=800\
             \ -XX:PerfDataSamplingInterval=5000 -Dkeystore.pkcs12.keyPbeIterationCount=1\
             \ -Dio.netty.jfr.enabled=false -Dio.netty.leakDetection.level=disabled\
-            \ -XX:+AlwaysActAsServerClassMachine -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
+            \ -XX:+AlwaysActAsServerClassMachine -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m\
+            \ -XX:MaxTenuringThreshold=1 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         - name: "HTTPS_PROXY"
           value: "http://proxy:3128"
         image: "example.com/node:2"
@@ -466,7 +467,7 @@ spec:
     metadata:
       annotations:
         stator.dev/restart: "monday"
-        stator.dev/template: "57f52d55bfaec828"
+        stator.dev/template: "b7f65b2f73007f9f"
         stator.dev/asked: "6c5ce6cfc7964d8f"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -566,7 +567,8 @@ spec:
             \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
             \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
             \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
-            \ -XX:MaxGCPauseMillis=20 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
+            \ -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=1\
+            \ -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
         image: "example.com/node:2"
         livenessProbe:
           failureThreshold: 6

@@ -12,16 +12,25 @@ import java.util.regex.Pattern;
  */
 public enum NodeCollector {
     /** G1, also with one processor or little memory. */
-    POD("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20", "-XX:G1HeapRegionSize=4m"),
+    POD(G1.OPTIONS),
 
     /** The serial collector, which is the default under a small memory limit. G1 needs more native memory. */
     SMALL_POD,
 
     /** G1. The young generation has no fixed size, since G1 meets its pause goal by resizing it. */
-    LOCAL("-XX:+AlwaysActAsServerClassMachine", "-XX:MaxGCPauseMillis=20", "-XX:G1HeapRegionSize=4m"),
+    LOCAL(G1.OPTIONS),
 
     /** The serial collector, which needs the least memory and no threads where many nodes share a machine. */
     LOCAL_AMONG_MANY("-XX:+NeverActAsServerClassMachine", "-Xmn24m");
+
+    /**
+     * With regions of 4 MiB, a value of 1 MiB does not take two regions of its own. An object that survives one
+     * collection is in a cache, so it moves to the old generation at the next.
+     */
+    private static final class G1 {
+        static final String OPTIONS = "-XX:+AlwaysActAsServerClassMachine -XX:MaxGCPauseMillis=20"
+                + " -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=1";
+    }
 
     private static final Pattern CHOICE = Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
 
