@@ -221,7 +221,7 @@ final class GroupCommit {
      * time.
      */
     private static boolean isShared(List<ShardBatch> unsynced) {
-        return unsynced.size() > 1 || unsynced.get(0).writes().size() > 1;
+        return unsynced.size() > 1 || unsynced.get(0).hasSeveralWaiting();
     }
 
     private void sync(List<ShardBatch> unsynced) {

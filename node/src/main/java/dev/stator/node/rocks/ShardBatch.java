@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.port.Storage.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,8 +8,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Writes of one shard that are committed together, so that their results need one task on its loop and not one each.
- * The batch passes from the loop to the commit thread and the sync thread, and does not change after its group is
- * applied.
+ * The batch passes from the loop to the commit thread and the sync thread. Once its group is applied, it keeps only
+ * the progress of writes that wait for the sync, so that the garbage collector need not copy requests and values.
  *
  * <p>A write is acknowledged after the sync, or, if {@code acknowledgesAfterSync} is false, when it is applied. A
  * requested sync is always acknowledged after the sync.
@@ -17,10 +18,10 @@ final class ShardBatch {
     private final ShardLoop loop;
     private final boolean acknowledgesAfterSync;
     private final LongConsumer whenSettled;
-    private final List<QueuedWrite> writes = new ArrayList<>();
+    private List<QueuedWrite> writes = new ArrayList<>();
+    private List<Progress> awaitingSync = List.of();
     private long bytes;
     private boolean isSyncAsked;
-    private boolean isApplied;
 
     /** @param whenSettled receives, on the loop, the number of bytes that are durable or have failed */
     ShardBatch(ShardLoop loop, boolean acknowledgesAfterSync, LongConsumer whenSettled) {
@@ -54,15 +55,29 @@ final class ShardBatch {
         return bytes;
     }
 
+    /** Whether several applied writes wait for the sync. */
+    boolean hasSeveralWaiting() {
+        return awaitingSync.size() > 1;
+    }
+
     /** Whether a write waits for the sync; otherwise the sync may come later. */
     boolean isSyncUrgent() {
         return acknowledgesAfterSync || isSyncAsked;
     }
 
     void applied() {
-        isApplied = true;
+        List<QueuedWrite> applied = writes;
+        writes = List.of();
+        if (isSyncUrgent()) {
+            awaitingSync = new ArrayList<>(applied.size());
+            for (QueuedWrite write : applied) {
+                if (waitsForSync(write)) {
+                    awaitingSync.add(write.progress());
+                }
+            }
+        }
         loop.run(() -> {
-            for (QueuedWrite write : writes) {
+            for (QueuedWrite write : applied) {
                 write.progress().applied();
                 if (!waitsForSync(write)) {
                     write.progress().durable();
@@ -72,30 +87,22 @@ final class ShardBatch {
     }
 
     void durable() {
-        settle(write -> {
-            if (waitsForSync(write)) {
-                write.progress().durable();
-            }
-        });
+        settle(Progress::durable);
     }
 
     void failed(String reason) {
-        boolean isAcknowledged = isApplied;
-        settle(write -> {
-            if (!isAcknowledged || waitsForSync(write)) {
-                write.progress().failed(reason);
-            }
-        });
+        settle(progress -> progress.failed(reason));
     }
 
     private boolean waitsForSync(QueuedWrite write) {
         return acknowledgesAfterSync || write.isSyncOnly();
     }
 
-    private void settle(Consumer<QueuedWrite> outcome) {
+    private void settle(Consumer<Progress> outcome) {
         loop.run(() -> {
             whenSettled.accept(bytes);
-            writes.forEach(outcome);
+            writes.forEach(write -> outcome.accept(write.progress())); // if they were never applied
+            awaitingSync.forEach(outcome);
         });
     }
 }

@@ -168,8 +168,12 @@ final class SpaceReclaimer {
         return stretch == HINTS ? database.hintBytes() : database.recordBytes(Span.of(stretch, STRETCHES));
     }
 
+    /** The metadata is the smaller part, and waits for RocksDB's own compaction while the disk has room. */
     private void compact(Span span) throws RocksDBException {
         database.compact(Family.RECORDS, RecordKey.before(span.first()), RecordKey.after(span.last()));
+        if (usedShare >= DiskThresholds.FILLING_SHARE) {
+            database.compact(Family.NOTES, IndexKey.before(span.first()), IndexKey.after(span.last()));
+        }
     }
 
     private synchronized void saveCounts() {
