@@ -25,8 +25,6 @@ import java.util.stream.Collectors;
  * share a few. Each answer is compared with the key's history at once.
  */
 final class ChaosUser {
-    private static final String PADDING = "-" + "x".repeat(200);
-
     /** A context, and the values that the context covers. */
     private record Seen(Context context, Set<String> values) {}
 
@@ -77,7 +75,7 @@ final class ChaosUser {
 
         WriteResult result = isDelete
                 ? client.delete(Key.of(key), options)
-                : client.put(Key.of(key), (value + PADDING).getBytes(StandardCharsets.UTF_8), options);
+                : client.put(Key.of(key), padded(value).getBytes(StandardCharsets.UTF_8), options);
 
         long ended = System.nanoTime();
         history.ended(write, result, ended);
@@ -138,7 +136,13 @@ final class ChaosUser {
 
     private static String value(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        return text.endsWith(PADDING) ? text.substring(0, text.length() - PADDING.length()) : "torn: " + text;
+        String value = text.substring(0, Math.max(0, text.lastIndexOf('-')));
+        return text.equals(padded(value)) ? value : "torn: " + text;
+    }
+
+    /** Half of the values are large enough for their metadata to be stored apart. */
+    private static String padded(String value) {
+        return value + "-" + "x".repeat(value.hashCode() % 2 == 0 ? 200 : 400);
     }
 
     /** Returns what was wrong with answers. The user's thread must have ended. */

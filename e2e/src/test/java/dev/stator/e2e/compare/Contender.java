@@ -39,7 +39,7 @@ final class Contender {
     Contender(SystemSpec spec, DataSet data, Path parent, Waiting waiting) throws IOException {
         this.spec = spec;
         this.data = data;
-        this.directory = Files.createDirectories(parent.resolve(spec.name()));
+        this.directory = Files.createDirectories(parent.resolve(spec.name())).toRealPath();
         this.commands = new Commands(directory, waiting);
         this.servers = spec.isCassandra()
                 ? new CassandraServers(spec, commands, directory)

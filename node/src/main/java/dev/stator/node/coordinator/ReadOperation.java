@@ -44,6 +44,9 @@ final class ReadOperation {
     /** The answer of an owner, without the bytes of its values. */
     private record Described(DiskId owner, KeyState state) {}
 
+    /** A slow disk reads so much in a millisecond. */
+    private static final long READ_BYTES_PER_MILLI = 100_000;
+
     private final OperationContext context;
     private final Key key;
     private final Consumer<ReadOutcome> then;
@@ -57,7 +60,8 @@ final class ReadOperation {
     private GetDecision decision;
     private List<DiskId> notAsked = List.of();
     private Timers.@Nullable Timer timer;
-    private @Nullable KeyState own; // if it was in memory
+    private @Nullable KeyState own;
+    private long ownReadMillis; // that a large value of this node may take beyond the hedge time
     private List<Described> described = List.of();
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
     private int failures; // of owners, in this round
@@ -88,6 +92,7 @@ final class ReadOperation {
         heldBytes.giveBack();
         decision = new GetDecision(context.settings.readQuorum());
         own = null;
+        ownReadMillis = 0;
         described = List.of();
         notAsked = context.otherReaders(route);
         hintIsBeingRead = false;
@@ -138,7 +143,8 @@ final class ReadOperation {
         }
         if (!finishIfEnough() && timer == null) {
             long untilDeadline = context.clock.monotonic().millisUntil(deadline);
-            timer = context.timers.after(Math.max(0, Math.min(context.hedgeMillis(), untilDeadline)), this::hedge);
+            long hedgeMillis = context.hedgeMillis() + ownReadMillis;
+            timer = context.timers.after(Math.max(0, Math.min(hedgeMillis, untilDeadline)), this::hedge);
         }
     }
 
@@ -159,6 +165,7 @@ final class ReadOperation {
             ask(decision.isEnough() ? 0 : more, true);
             return true;
         }
+        ownReadMillis = large == null ? 0 : large.state().valueSize() / READ_BYTES_PER_MILLI;
         ask(context.settings.readQuorum() - 1, false);
         context.records.readOffLoop(key, ownReader(round));
         return true;
@@ -170,7 +177,8 @@ final class ReadOperation {
             public void found(StoredRecord record) {
                 if (thisRound == round && hold(record.state())) {
                     context.latency.add(context.clock.monotonic().nanosSince(started));
-                    answer(context.self(), record.state());
+                    own = record.state();
+                    answer(context.self(), own);
                 }
             }
 
@@ -306,7 +314,7 @@ final class ReadOperation {
         timer = null;
         long untilDeadline = context.clock.monotonic().millisUntil(deadline);
         if (answered || untilDeadline <= 0) {
-            end();
+            stop();
             return;
         }
         if (!notAsked.isEmpty()) {

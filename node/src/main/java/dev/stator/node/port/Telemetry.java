@@ -78,7 +78,7 @@ public interface Telemetry {
         LEAF_REBUILT,
         /** The sum of a leaf was computed again, since one of its records or the sum itself could not be read. */
         LEAF_COUNTED,
-        /** A damaged record was replaced by the state of the other owners. */
+        /** A damaged record was replaced by the state of the other owners, or damaged metadata by its record's. */
         RECORD_HEALED,
         /** Another node had to coordinate a put, since this node's disk is almost full. */
         DISK_SCARCE,

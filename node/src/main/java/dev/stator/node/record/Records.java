@@ -142,40 +142,50 @@ public final class Records {
      * The result is not cached: the record may have changed, and left the cache again, before the answer is here.
      */
     public void readOffLoop(Key key, RecordReader reader) {
-        storage.read(table, key, lookup -> {
-            if (lookup instanceof Storage.Lookup.Found found) {
-                reader.found(found.record());
-            } else if (lookup instanceof Storage.Lookup.Failed failed) {
-                telemetry.count(Telemetry.Counter.READ_ERROR);
-                if (failed.isDamaged()) {
-                    damageReport.accept(key);
-                    reader.damaged(failed.reason());
-                } else {
-                    reader.failed(failed.reason());
-                }
-            } else {
-                throw new IllegalStateException("the storage gave no record of " + key);
-            }
-        });
+        storage.read(table, key, lookup -> answer(key, lookup, reader));
     }
 
-    /** Damaged metadata is reported, so that it is written again, and the record stands in for it. */
     private void readOffLoop(Key key, boolean needsBytes, RecordReader reader) {
         if (needsBytes || table == Table.HINTS) {
             readOffLoop(key, reader);
             return;
         }
         storage.readMetadata(key, lookup -> {
-            if (lookup instanceof Storage.Lookup.Found found) {
-                reader.found(found.record());
-                return;
-            }
             if (lookup instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
-                telemetry.count(Telemetry.Counter.CORRUPT);
-                damageReport.accept(key);
+                readOffLoop(key, reader);
+                rewriteMetadata(key);
+            } else {
+                answer(key, lookup, reader);
             }
-            readOffLoop(key, reader);
         });
+    }
+
+    private void answer(Key key, Storage.Lookup lookup, RecordReader reader) {
+        if (lookup instanceof Storage.Lookup.Found found) {
+            reader.found(found.record());
+        } else if (lookup instanceof Storage.Lookup.Failed failed) {
+            telemetry.count(Telemetry.Counter.READ_ERROR);
+            if (failed.isDamaged()) {
+                damageReport.accept(key);
+                reader.damaged(failed.reason());
+            } else {
+                reader.failed(failed.reason());
+            }
+        } else {
+            throw new IllegalStateException("the storage gave no record of " + key);
+        }
+    }
+
+    /** Repairs damaged metadata, which each write of the record replaces. This needs no other node. */
+    private void rewriteMetadata(Key key) {
+        takeWhole(key, RecordReader.ifFound(record -> {
+            if (!record.state().isAbsent() && !pending.containsKey(key)) {
+                write(
+                        key,
+                        record,
+                        Storage.Progress.whenDurable(() -> telemetry.count(Telemetry.Counter.RECORD_HEALED)));
+            }
+        }));
     }
 
     /**

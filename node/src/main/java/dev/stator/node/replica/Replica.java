@@ -329,6 +329,11 @@ public final class Replica {
                 refuse(request, Reply.Reason.DISK_FULL, answer);
                 return;
             }
+            boolean isUnread = !isWhole && !record.state().isWhole();
+            if (isUnread && (record.keeps(merged) || !merged.isWhole())) { // a copy counts only if it can be read
+                into.takeWhole(request.key(), new Merge(request, state, deadline, into, isUsed, answer, true));
+                return;
+            }
             if (record.keeps(merged)) {
                 into.sync(this);
             } else if (merged.isWhole()) {
@@ -337,10 +342,8 @@ public final class Replica {
                 if (request instanceof Request.Write write && write.isSynced()) {
                     handoffReport.accept(request.key());
                 }
-            } else if (isWhole || record.state().isWhole()) {
-                answer.accept(new Reply.NeedWhole(request.id()));
             } else {
-                into.takeWhole(request.key(), new Merge(request, state, deadline, into, isUsed, answer, true));
+                answer.accept(new Reply.NeedWhole(request.id()));
             }
         }
 

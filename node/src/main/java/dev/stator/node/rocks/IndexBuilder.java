@@ -23,7 +23,7 @@ final class IndexBuilder {
     private static final Logger log = LoggerFactory.getLogger(IndexBuilder.class);
     private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);
     private static final int ENTRY_BYTES = 128;
-    private static final double USED_SHARE_MAX = 0.9;
+    private static final double USED_SHARE_MAX = 0.8; // the index must not make a node refuse work
     private static final long FULL_PAUSE_MILLIS = 5_000;
     private static final long FAILED_PAUSE_MILLIS = 60_000;
 

@@ -22,7 +22,7 @@ record Memtables(long bytes, int perFlush, int most) {
         return switch (family) {
             case RECORDS -> of(writeBufferBytes, writeBuffersMax - 1).withRoomForLargeValues();
             case HINTS -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 2), 2).withRoomForLargeValues();
-            case NOTES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 4), 2);
+            case NOTES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 4), 2).withRoomForLargeValues();
             case LEAVES -> of(Math.max(FLUSH_BYTES_MIN, writeBufferBytes / 8), 2);
         };
     }
@@ -36,7 +36,7 @@ record Memtables(long bytes, int perFlush, int most) {
         return bytes * perFlush;
     }
 
-    /** One large value can fill a small memtable. With only two of them, the next value would wait for a flush. */
+    /** A large value or an index build soon fills a small memtable. With two, the next write would wait for a flush. */
     private Memtables withRoomForLargeValues() {
         return new Memtables(bytes, perFlush, Math.max(most, 3));
     }

@@ -21,7 +21,7 @@ final class PointReads {
     static final Lookup ABSENT = new Lookup.Found(StoredRecord.ABSENT);
 
     private static final Lookup NOT_IN_MEMORY = new Lookup.NotInMemory();
-    private static final int SMALL_IN_A_ROW = 16;
+    static final int SMALL_IN_A_ROW = 10_000;
 
     /** The reads of all shards. */
     record ReadCounters(LongAdder records, LongAdder metadata) {}

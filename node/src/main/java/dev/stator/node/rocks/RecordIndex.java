@@ -30,8 +30,11 @@ final class RecordIndex {
     /** Exists while the indexes are built, and has the position before which they are complete. */
     private static final byte[] BUILT_NOTE = NoteKey.of("index.built");
 
-    /** Exists while the index by position is built beside a complete index of names. */
-    private static final byte[] NAMED_NOTE = NoteKey.of("index.named");
+    /**
+     * Exists while the index by position is built beside a complete index of names. It lies before the first name, so
+     * that a release that deletes all names deletes it too.
+     */
+    private static final byte[] NAMED_NOTE = IndexKey.FIRST_NAME;
 
     /** Which of the indexes the release that wrote last has kept in step with the records. */
     enum Kept {
@@ -64,8 +67,6 @@ final class RecordIndex {
             batch.deleteRange(notes, IndexKey.FIRST, keepsNames ? IndexKey.FIRST_NAME : IndexKey.END);
             if (keepsNames) {
                 batch.put(notes, NAMED_NOTE, new byte[1]);
-            } else {
-                batch.delete(notes, NAMED_NOTE);
             }
             write(batch, OptionalLong.of(0));
         }

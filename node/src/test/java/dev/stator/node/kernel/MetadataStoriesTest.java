@@ -75,10 +75,9 @@ class MetadataStoriesTest {
     void damagedMetadataIsWrittenAgainFromItsRecord() {
         story.node("B").damagedMetadata.add(KEY);
         story.hold("C", "A");
+        story.hold("C", "B");
 
         assertThat(story.node("A").values()).containsExactly("milk");
-        story.release();
-        story.pass(10_000);
 
         assertThat(story.node("B").damagedMetadata).isEmpty();
         assertThat(valuesOf(story.node("B").stored())).containsExactly("milk");
@@ -103,6 +102,16 @@ class MetadataStoriesTest {
 
         assertThat(story.node("B").damaged).isEmpty();
         assertThat(valuesOf(story.node("B").stored())).containsExactly("milk");
+    }
+
+    @Test
+    void ownerWithADamagedValueDoesNotCountForARepeatedWrite() {
+        story.node("A").written(put("tea", "w1"));
+        damageValue(story.node("B"));
+        story.hold("C", "A");
+        story.hold("C", "B");
+
+        assertThat(story.node("A").written(put("tea", "w1")).owners()).isEqualTo(1);
     }
 
     private static void damageValue(Story.Node node) {

@@ -48,10 +48,10 @@ class MetadataTest extends OpenEngine {
         shard.write("k", LARGE);
         shard.write("small", SMALL).awaitApplied();
 
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < PointReads.SMALL_IN_A_ROW + 100; i++) {
             assertThat(metadata("small")).isEqualTo(new Lookup.Found(SMALL));
         }
-        assertThat(engine.metadataReads()).isLessThan(20);
+        assertThat(engine.metadataReads()).isEqualTo(PointReads.SMALL_IN_A_ROW);
 
         assertThat(metadata("k")).isEqualTo(new Lookup.Found(LARGE));
         assertMetadata(metadata("k"), LARGE);

@@ -99,7 +99,7 @@ public final class PrometheusTelemetry implements Telemetry {
             case TREE_EXCHANGE -> "Partitions that anti-entropy compared with another owner and repaired.";
             case LEAF_REBUILT -> "Merkle tree leaves that did not match their records; stays 0.";
             case LEAF_COUNTED -> "Merkle tree leaves recomputed after a read error.";
-            case RECORD_HEALED -> "Damaged records repaired from other replicas.";
+            case RECORD_HEALED -> "Damaged records or metadata that were repaired.";
             case CLOCK_OFF -> "Writes coordinated by other nodes since this node's clock is wrong.";
             case DISK_SCARCE -> "Puts coordinated by other nodes since this node's disk is almost full.";
             case DISK_FULL -> "Replica writes refused because this node's disk is full.";

@@ -41,7 +41,7 @@ final class ReplicaMutants {
                             "replica/Replica",
                             "() -> refuse(request, Reply.Reason.READ_ERROR, answer)",
                             "() -> answer.accept(request instanceof Request.Read"
-                                    + " ? reply.apply(KeyState.EMPTY)"
+                                    + " ? new Reply.State(request.id(), KeyState.EMPTY)"
                                     + " : new Reply.Refused(request.id(), Reply.Reason.READ_ERROR, 0))"),
             breaking("rule 4: an ask that cannot be read is no answer", "ask that cannot be read is answered empty")
                     .foundBy(9)
@@ -49,7 +49,7 @@ final class ReplicaMutants {
                             "replica/Replica",
                             "() -> refuse(request, Reply.Reason.READ_ERROR, answer)",
                             "() -> answer.accept(request instanceof Request.Ask"
-                                    + " ? reply.apply(KeyState.EMPTY)"
+                                    + " ? new Reply.State(request.id(), KeyState.EMPTY)"
                                     + " : new Reply.Refused(request.id(), Reply.Reason.READ_ERROR, 0))"),
             breaking("rule 11: nothing overwrites", "replica overwrites")
                     .foundBy(6)
