@@ -58,9 +58,12 @@ record MemoryShares(int processors, long heapBytes) {
         return (int) Math.min(32 * MIB, directBytes() / 2 / shards);
     }
 
-    /** The limit of request bodies, and also that of answers. */
+    /**
+     * The limit of request bodies, and also that of answers. G1 fits only three values of 1 MiB into a region of 4 MiB,
+     * so they take a third more. A small heap still has room for the largest value.
+     */
     long bodyBytes() {
-        return heapBytes / 4;
+        return Math.max(heapBytes / 6, Math.min(heapBytes / 4, 32 * MIB));
     }
 
     /** The limit of answers of the admin port. */
@@ -71,6 +74,11 @@ record MemoryShares(int processors, long heapBytes) {
     /** The limit of large values that gets hold while they wait for owners. */
     long valueBytes() {
         return heapBytes / 8;
+    }
+
+    /** The limit of large siblings that writes hold while they wait for owners. */
+    long siblingBytes() {
+        return heapBytes / 16;
     }
 
     /** The limit of copies from other nodes that are not durable yet. */

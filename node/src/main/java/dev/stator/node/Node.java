@@ -124,6 +124,7 @@ final class Node {
         List<Ports> ports = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
         ByteBudget values = new SharedBudget(capacity.valueBytes());
+        ByteBudget siblings = new SharedBudget(capacity.siblingBytes());
         ByteBudget copies = new SharedBudget(capacity.copyBytes());
         AdaptiveBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
         for (EventExecutor executor : loops) {
@@ -137,6 +138,7 @@ final class Node {
                     new SystemRandomness(),
                     telemetry,
                     values,
+                    siblings,
                     copies,
                     new BackgroundPace(loop, background));
             Shard shard = new Shard(shardConfig(index), shardPorts);

@@ -45,8 +45,11 @@ class MemorySharesTest {
     void sharedLimitsFitIntoTheHeap(long heapMebibytes) {
         MemoryShares capacity = new MemoryShares(32, heapMebibytes * MIB);
 
-        long held =
-                2 * capacity.bodyBytes() + capacity.valueBytes() + capacity.copyBytes() + capacity.recordCacheBytes();
+        long held = 2 * capacity.bodyBytes()
+                + capacity.valueBytes()
+                + capacity.siblingBytes()
+                + capacity.copyBytes()
+                + capacity.recordCacheBytes();
 
         assertThat(held).isLessThan(capacity.heapBytes());
     }

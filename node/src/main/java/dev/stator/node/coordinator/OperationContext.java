@@ -53,6 +53,7 @@ final class OperationContext {
     final Network network;
     final Telemetry telemetry;
     final ByteBudget values;
+    final ByteBudget siblings;
     final Records records;
     final HintBook hints;
     final FullOwners fullOwners;
@@ -83,6 +84,7 @@ final class OperationContext {
         this.network = ports.network();
         this.telemetry = ports.telemetry();
         this.values = ports.values();
+        this.siblings = ports.siblings();
         this.records = records;
         this.hints = hints;
         this.fullOwners = fullOwners;

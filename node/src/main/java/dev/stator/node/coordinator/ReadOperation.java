@@ -9,9 +9,9 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
-import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
+import dev.stator.node.record.HeldBytes;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
@@ -399,8 +399,9 @@ final class ReadOperation {
         asked.clear();
     }
 
+    /** After the deadline, all others may have purged what was read (PROTOCOL rule 15). */
     private void repair() {
-        if (decision.answers() < 2) {
+        if (decision.answers() < 2 || context.clock.monotonic().isAfter(deadline)) {
             return;
         }
         int timeout = context.remainingMillis(deadline);
@@ -410,26 +411,9 @@ final class ReadOperation {
                 continue; // the owner has no room for the value
             }
             context.telemetry.count(Telemetry.Counter.READ_REPAIR);
-            if (repair.owner().equals(context.self())) {
-                repairOwn(repair.state());
-            } else {
-                context.network.send(
-                        repair.owner(),
-                        new Request.Write(context.calls.unanswered(), route.fence(), key, timeout, repair.state()));
-            }
+            context.send(
+                    repair.owner(),
+                    new Request.Write(context.calls.unanswered(), route.fence(), key, timeout, repair.state()));
         }
-    }
-
-    private void repairOwn(KeyState missing) {
-        context.records.takeWhole(key, RecordReader.ifFound(record -> {
-            if (context.clock.monotonic().isAfter(deadline)) {
-                return; // by now all others may have purged what was read (PROTOCOL rule 15)
-            }
-            KeyState merged = record.state().merge(missing);
-            if (merged.isWhole() && !merged.equals(record.state())) {
-                context.versioning.observe(record, missing.known());
-                context.records.write(key, record.withState(merged), Storage.Progress.UNWATCHED);
-            }
-        }));
     }
 }

@@ -72,6 +72,7 @@ final class ReplicaWrites {
     private KeyState state = KeyState.EMPTY;
     private @Nullable Records here; // where this node has written the state by itself
     private Timers.Timer timer = Timers.Timer.NONE;
+    private Runnable onStop = () -> {};
     private Stage stage = Stage.HINTS_COUNT;
     private boolean isStopped; // nothing more is sent; it may come before the outcome or after it
 
@@ -322,11 +323,21 @@ final class ReplicaWrites {
         }
     }
 
+    /** Runs {@code then} once the state is no longer needed: inside the call if it is not. */
+    void whenStopped(Runnable then) {
+        if (isStopped) {
+            then.run();
+        } else {
+            onStop = then;
+        }
+    }
+
     /** Sends nothing more, and ignores later answers. */
     void stop() {
         isStopped = true;
         forgetSent();
         timer.cancel();
+        onStop.run();
     }
 
     private void forgetSent() {

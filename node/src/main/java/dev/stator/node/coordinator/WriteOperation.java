@@ -10,6 +10,7 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
+import dev.stator.node.record.HeldBytes;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
 import dev.stator.node.version.CausalContext;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *       asks other nodes what they know ({@link ReadBeforeWrite}). A put is never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
  *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
- *       the client still waits ({@link RequesterCheck}).
+ *       the client still waits ({@link RequesterCheck}), and while the node has no memory for large siblings.
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
  * </ol>
@@ -60,6 +61,8 @@ final class WriteOperation {
     /** What this operation has decided: the state of the key with the write, and the acknowledgement. */
     private record Made(KeyState state, CausalContext ack) {}
 
+    private static final long ROOM_RETRY_MILLIS = 20;
+
     private final OperationContext context;
     private final ClientWrite write;
     private final Key key;
@@ -67,6 +70,7 @@ final class WriteOperation {
     private final Attempt attempt;
     private final RequesterCheck presence;
     private final Ending ending;
+    private final HeldBytes heldBytes;
     private final Runnable restart = this::start;
 
     private Phase phase = Phase.ASKING;
@@ -90,6 +94,7 @@ final class WriteOperation {
         this.deadline = attempt.deadline();
         this.records = context.records;
         this.ending = ending;
+        this.heldBytes = new HeldBytes(context.siblings);
     }
 
     /** Starts the write, or goes on with it under a newer ring. */
@@ -141,6 +146,7 @@ final class WriteOperation {
         if (phase != Phase.ENDED && made == null) {
             phase = Phase.ENDED;
             forget();
+            heldBytes.giveBack();
             context.ringWaiters.forget(restart);
         }
     }
@@ -265,7 +271,9 @@ final class WriteOperation {
         }
         Dot dot = put.get().made().dot();
         KeyState next = put.get().state().remembering(decided.remembered());
-        if (next.isWhole()) {
+        if (!hasRoomFor(next)) {
+            awaitRoom(route);
+        } else if (next.isWhole()) {
             made = new Made(next, put.get().ack());
             spread(route, made).write(records, new StoredRecord(next, dot.actor()), dot);
         } else {
@@ -277,6 +285,10 @@ final class WriteOperation {
      * Adds no version. {@code state} becomes the record if it says more, and needs W disks before it is acknowledged.
      */
     private void keep(Route route, StoredRecord record, KeyState state, CausalContext ack, boolean isWhole) {
+        if (!hasRoomFor(state)) {
+            awaitRoom(route);
+            return;
+        }
         if (!state.isWhole()) {
             takeWhole(route, isWhole);
             return;
@@ -289,6 +301,21 @@ final class WriteOperation {
             context.versioning.observe(record, state.known());
             spread(route, made).write(records, record.withState(state), null);
         }
+    }
+
+    /**
+     * Takes room for the siblings that stay beside the write, whose own value counts as a request body. They are in
+     * memory twice: as they were read, and as they are written.
+     */
+    private boolean hasRoomFor(KeyState state) {
+        long siblingBytes = state.valueSize() - write.bytes().length;
+        return siblingBytes < Records.LARGE_BYTES || heldBytes.growTo(2 * siblingBytes);
+    }
+
+    /** A write is not refused for lack of room, since the client's own last write may still hold it. */
+    private void awaitRoom(Route route) {
+        heldBytes.giveBack();
+        wait(ROOM_RETRY_MILLIS, () -> takeKey(route));
     }
 
     private void takeWhole(Route route, boolean isWhole) {
@@ -416,6 +443,11 @@ final class WriteOperation {
         ReplicaWrites last = spread;
         spread = null; // it goes on alone, for owners that have not answered yet
         forget();
+        if (last == null) {
+            heldBytes.giveBack();
+        } else {
+            last.whenStopped(heldBytes::giveBack);
+        }
         context.ringWaiters.forget(restart);
         if (mayBeApplied) {
             context.writeReport.accept(key);

@@ -10,6 +10,7 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
+import dev.stator.node.record.HeldBytes;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
 import dev.stator.node.record.Versioning;
@@ -38,14 +39,14 @@ import org.jspecify.annotations.Nullable;
  *       request under a newer ring waits until that ring is here.
  *   <li>The placement is compared again when the key is taken and when a record has been read, since a new ring may
  *       have moved the partition meanwhile.
- *   <li>A read gets the applied record, an ask its metadata. A read with an equal digest gets "same", for
- *       which the metadata is enough. An unreadable record is refused, and never
- *       counts as empty.
+ *   <li>A read gets the applied record, an ask its metadata. A read with an equal digest gets "same", for which the
+ *       metadata is enough. An unreadable record is refused, and never counts as empty.
  *   <li>A write is merged under the taken key, and acknowledged once durable. Missing bytes are asked for, and bytes
  *       that do not match their hash are refused. A write that changes nothing also waits for an fsync (PROTOCOL rule
  *       9).
  *   <li>A hint is merged in the same way, into the {@link HintBook}, while that has room. It is read from there.
- *   <li>A late write is dropped. While too many bytes wait for the disk, further writes are refused as BUSY.
+ *   <li>A late write is dropped. While too many bytes wait for the disk, further writes are refused as BUSY. A
+ *       write counts with the siblings that it keeps, since the record is written whole.
  *   <li>A full disk takes only tombstones and merges that shrink, and continues to serve reads.
  * </ol>
  */
@@ -258,18 +259,21 @@ public final class Replica {
             refuse(request, Reply.Reason.DAMAGED, answer);
             return;
         }
-        long bytes = PER_WRITE_BYTES + state.valueBytes();
-        if (!copies.take(bytes, 0)) {
-            telemetry.count(Telemetry.Counter.SHED);
+        HeldBytes heldBytes = new HeldBytes(copies);
+        if (!hasRoom(heldBytes, state.valueBytes())) {
             refuse(request, Reply.Reason.BUSY, answer);
             return;
         }
-        Consumer<Reply> settled = reply -> {
-            copies.give(bytes);
-            answer.accept(reply);
-        };
         Clock.Ticks deadline = clock.monotonic().plusMillis(request.timeoutMillis());
-        into.take(request.key(), new Merge(request, state, deadline, into, isUsed, settled, false));
+        into.take(request.key(), new Merge(request, state, deadline, into, isUsed, heldBytes, answer));
+    }
+
+    private boolean hasRoom(HeldBytes heldBytes, long valueBytes) {
+        boolean hasRoom = heldBytes.growTo(PER_WRITE_BYTES + valueBytes);
+        if (!hasRoom) {
+            telemetry.count(Telemetry.Counter.SHED);
+        }
+        return hasRoom;
     }
 
     /** One state on its way into a record. It takes the key, and then follows the write. */
@@ -279,8 +283,9 @@ public final class Replica {
         private final Clock.Ticks deadline;
         private final Records into;
         private final boolean isUsed;
+        private final HeldBytes heldBytes;
         private final Consumer<Reply> answer;
-        private final boolean isWhole;
+        private boolean isWhole; // the record is taken with all bytes
         private boolean isSyncMissing;
 
         Merge(
@@ -289,15 +294,18 @@ public final class Replica {
                 Clock.Ticks deadline,
                 Records into,
                 boolean isUsed,
-                Consumer<Reply> answer,
-                boolean isWhole) {
+                HeldBytes heldBytes,
+                Consumer<Reply> answer) {
             this.request = request;
             this.state = state;
             this.deadline = deadline;
             this.into = into;
             this.isUsed = isUsed;
-            this.answer = answer;
-            this.isWhole = isWhole;
+            this.heldBytes = heldBytes;
+            this.answer = reply -> {
+                heldBytes.giveBack();
+                answer.accept(reply);
+            };
         }
 
         @Override
@@ -329,9 +337,14 @@ public final class Replica {
                 refuse(request, Reply.Reason.DISK_FULL, answer);
                 return;
             }
+            if (!hasRoom(heldBytes, merged.valueSize())) {
+                refuse(request, Reply.Reason.BUSY, answer);
+                return;
+            }
             boolean isUnread = !isWhole && !record.state().isWhole();
             if (isUnread && (record.keeps(merged) || !merged.isWhole())) { // a copy counts only if it can be read
-                into.takeWhole(request.key(), new Merge(request, state, deadline, into, isUsed, answer, true));
+                isWhole = true;
+                into.takeWhole(request.key(), this);
                 return;
             }
             if (record.keeps(merged)) {

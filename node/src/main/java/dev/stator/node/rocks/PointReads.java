@@ -37,11 +37,10 @@ final class PointReads {
     }
 
     Lookup lookup(Family family, Key key) {
-        found.setValue(null);
         if (!database.mayExistInMemory(family, RecordKey.of(key), found)) {
             return ABSENT;
         }
-        byte[] value = found.getValue();
+        byte[] value = takeFound();
         return value == null ? NOT_IN_MEMORY : decoded(value);
     }
 
@@ -52,12 +51,18 @@ final class PointReads {
 
     private @Nullable Lookup lookupInIndex(Key key) {
         boolean isComplete = database.index().isCompleteUpTo(key.position()); // before the search, which it describes
-        found.setValue(null);
         if (!database.mayExistInMemory(Family.NOTES, IndexKey.of(key), found)) {
             return isComplete ? ABSENT : null;
         }
-        byte[] entry = found.getValue();
+        byte[] entry = takeFound();
         return entry == null ? NOT_IN_MEMORY : IndexEntry.metadata(entry);
+    }
+
+    /** Empties the holder, which would otherwise keep a large record in memory. */
+    private byte @Nullable [] takeFound() {
+        byte[] value = found.getValue();
+        found.setValue(null);
+        return value;
     }
 
     /** On the loop. */

@@ -108,6 +108,74 @@ class OverloadStoriesTest {
         assertThat(node.got().values()).hasSize(1);
     }
 
+    /** Each such put writes the whole record again (FAILURES 83). */
+    @Test
+    void putThatKeepsLargeSiblingsWaitsForRoom() {
+        Story.Node node = story.node("A");
+        node.written(put("large".repeat(20_000)));
+        story.hold(Reply.Kept.class);
+        node.start(put("first", CausalContext.EMPTY));
+
+        List<WriteOutcome> second = node.start(put("second", CausalContext.EMPTY));
+        story.pass(100);
+
+        assertThat(second).isEmpty();
+        assertThat(node.startGet(Story.KEY)).singleElement().isInstanceOf(ReadOutcome.Answer.class);
+
+        story.release();
+        story.pass(100);
+
+        assertThat(second).singleElement().isInstanceOf(WriteOutcome.Written.class);
+        assertThat(node.got().values()).hasSize(3);
+    }
+
+    @Test
+    void putThatReplacesLargeSiblingsNeedsNoRoom() {
+        Story.Node node = story.node("A");
+        node.written(put("large".repeat(20_000)));
+        story.hold(Reply.Kept.class);
+        node.start(put("sibling", CausalContext.EMPTY));
+
+        node.start(put("merged"));
+
+        assertThat(Story.valuesOf(node.stored())).containsExactly("merged");
+    }
+
+    @Test
+    void failedPutGivesItsRoomBack() {
+        Story.Node node = story.node("A");
+        node.written(put("large".repeat(20_000)));
+        story.hold(Reply.Kept.class);
+
+        assertThat(node.write(put("sibling", CausalContext.EMPTY))).isInstanceOf(WriteOutcome.Indeterminate.class);
+
+        story.release();
+        story.pass(100);
+        assertThat(node.start(put("next", CausalContext.EMPTY)))
+                .singleElement()
+                .isInstanceOf(WriteOutcome.Written.class);
+    }
+
+    @Test
+    void replicaCountsTheSiblingsThatAWriteKeeps() {
+        Story.Node node = story.node("C");
+        node.serve(write("k1", 20 * MIB, 5_000), replies);
+        story.run();
+        node.holdDisk();
+        node.serve(write("k2", 20 * MIB, 5_000), replies);
+        node.serve(write("k1", 10, 5_000), replies);
+        story.run();
+
+        assertThat(replies).hasSize(2);
+        assertThat(((Reply.Refused) replies.get(1)).reason()).isEqualTo(Reply.Reason.BUSY);
+
+        node.releaseDisk();
+        node.serve(write("k1", 10, 5_000), replies);
+        story.run();
+
+        assertThat(replies.subList(2, 4)).allMatch(reply -> reply instanceof Reply.Kept);
+    }
+
     @Test
     void equalLargeValuesAreNotSent() {
         Story.Node node = story.node("A");
@@ -163,7 +231,7 @@ class OverloadStoriesTest {
         ClientWrite put =
                 ClientWrite.put(Key.of(key), "text/plain", new byte[bytes], key, Optional.empty(), Condition.NONE);
         KeyState state = KeyState.EMPTY
-                .put(CausalContext.EMPTY, put.sibling(1), new Actor(77, 1))
+                .put(CausalContext.EMPTY, put.sibling(1), new Actor(77 + requests, 1))
                 .state();
         return new Request.Write(
                 RequestId.of(0, ++requests), new Fence(1, 1), Key.of(key), timeoutMillis, state, false);

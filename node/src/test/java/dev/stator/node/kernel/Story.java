@@ -355,6 +355,7 @@ public final class Story {
                     this,
                     this,
                     new SharedBudget(cacheBytes),
+                    new SharedBudget(cacheBytes),
                     new SharedBudget(COPY_BYTES_MAX),
                     new BackgroundPace(this, new AdaptiveBudget(this, 1, 50)));
         }

@@ -56,6 +56,7 @@ class PeerGateTest {
                 ports.randomness(),
                 ports.telemetry(),
                 ports.values(),
+                ports.siblings(),
                 ports.copies(),
                 ports.pace());
     }

@@ -179,6 +179,7 @@ final class SimNode {
                 outside::roundTripMillis);
         Ports first = null;
         ByteBudget values = new SharedBudget(swarm.cacheBytes * swarm.shards);
+        ByteBudget siblings = new SharedBudget(swarm.cacheBytes * swarm.shards);
         ByteBudget copies = new SharedBudget(COPY_BYTES_MAX);
         BackgroundBudget background = new AdaptiveBudget(clock, swarm.shards, 50);
         for (int i = 0; i < swarm.shards; i++) {
@@ -194,6 +195,7 @@ final class SimNode {
                     dice.fork("randomness"),
                     new Counting(),
                     values,
+                    siblings,
                     copies,
                     new BackgroundPace(loop, background));
             first = first == null ? ports : first;

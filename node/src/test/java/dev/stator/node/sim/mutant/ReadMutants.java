@@ -50,13 +50,7 @@ final class ReadMutants {
                     .in(
                             "coordinator/GetDecision",
                             "answers.put(owner, state);\n        merged = merged.merge(state);",
-                            "answers.put(owner, state);\n        merged = state;"),
-            breaking("rule 11: repair merges, nothing overwrites", "repair overwrites the own record")
-                    .foundBy(2)
-                    .in(
-                            "coordinator/ReadOperation",
-                            "KeyState merged = record.state().merge(missing);",
-                            "KeyState merged = missing;"));
+                            "answers.put(owner, state);\n        merged = state;"));
 
     private ReadMutants() {}
 }
