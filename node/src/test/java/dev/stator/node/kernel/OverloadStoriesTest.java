@@ -74,8 +74,7 @@ class OverloadStoriesTest {
     /** Many gets of one key with large values must not take all memory (FAILURES 83). */
     @Test
     void getOfALargeValueIsRefusedWithoutRoom() {
-        Story.Node node = story.node("A");
-        node.written(put("large".repeat(20_000)));
+        Story.Node node = withLargeValue("A");
         story.hold("B", "A");
         story.hold("C", "A");
 
@@ -97,8 +96,7 @@ class OverloadStoriesTest {
 
     @Test
     void failedGetGivesItsRoomBack() {
-        Story.Node node = story.node("A");
-        node.written(put("large".repeat(20_000)));
+        Story.Node node = withLargeValue("A");
         story.hold("B", "A");
         story.hold("C", "A");
 
@@ -111,8 +109,7 @@ class OverloadStoriesTest {
     /** Each such put writes the whole record again (FAILURES 83). */
     @Test
     void putThatKeepsLargeSiblingsWaitsForRoom() {
-        Story.Node node = story.node("A");
-        node.written(put("large".repeat(20_000)));
+        Story.Node node = withLargeValue("A");
         story.hold(Reply.Kept.class);
         node.start(put("first", CausalContext.EMPTY));
 
@@ -120,6 +117,7 @@ class OverloadStoriesTest {
         story.pass(100);
 
         assertThat(second).isEmpty();
+        assertThat(node.stored().values()).as("without the second put").hasSize(2);
         assertThat(node.startGet(Story.KEY)).singleElement().isInstanceOf(ReadOutcome.Answer.class);
 
         story.release();
@@ -131,8 +129,7 @@ class OverloadStoriesTest {
 
     @Test
     void putThatReplacesLargeSiblingsNeedsNoRoom() {
-        Story.Node node = story.node("A");
-        node.written(put("large".repeat(20_000)));
+        Story.Node node = withLargeValue("A");
         story.hold(Reply.Kept.class);
         node.start(put("sibling", CausalContext.EMPTY));
 
@@ -143,8 +140,7 @@ class OverloadStoriesTest {
 
     @Test
     void failedPutGivesItsRoomBack() {
-        Story.Node node = story.node("A");
-        node.written(put("large".repeat(20_000)));
+        Story.Node node = withLargeValue("A");
         story.hold(Reply.Kept.class);
 
         assertThat(node.write(put("sibling", CausalContext.EMPTY))).isInstanceOf(WriteOutcome.Indeterminate.class);
@@ -217,6 +213,13 @@ class OverloadStoriesTest {
         assertThat(first).isEmpty();
         assertThat(second).containsExactly(new ReadOutcome.Unavailable(WriteOutcome.Why.OVERLOADED));
         assertThat(story.holdsAny()).isFalse();
+    }
+
+    /** The node has room for only one operation that holds this value. */
+    private Story.Node withLargeValue(String name) {
+        Story.Node node = story.node(name);
+        node.written(put("large".repeat(20_000)));
+        return node;
     }
 
     /** The cache gets the record without the bytes of its value, and there is room for one get of it. */
