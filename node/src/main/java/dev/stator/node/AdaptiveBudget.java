@@ -92,6 +92,11 @@ public final class AdaptiveBudget implements BackgroundBudget {
         return (paidUntil - now) / 1_000_000;
     }
 
+    @Override
+    public synchronized void count(long bytes) {
+        spentBytes += hasUsers(clock.monotonic().nanos()) ? bytes : 0;
+    }
+
     private boolean hasUsers(long now) {
         return usedUntil - now > 0;
     }

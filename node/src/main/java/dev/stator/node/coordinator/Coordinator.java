@@ -22,6 +22,7 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -76,9 +77,9 @@ public final class Coordinator {
         context.writeReport = to;
     }
 
-    /** Brings a state from a linked store to its owners. {@code then} may run inside the call. */
-    public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
-        new LinkedWriteOperation(context, record, then).start(timeoutMillis);
+    /** Brings a state, or a run of them, from a linked store to its owners. {@code then} may run inside the call. */
+    public void arrive(List<Reply.KeyRecord> run, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
+        new LinkedWriteOperation(context, run, then).start(timeoutMillis);
     }
 
     public void get(Key key, int timeoutMillis, Consumer<ReadOutcome> then) {

@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Brings a state from a linked store to the owners in reach, and ends when W of them hold it (PROTOCOL rule 24). It
- * makes no hint and repeats nothing: the sender tries again.
+ * Brings a state from a linked store, or a run of them, to the owners in reach, and ends when W of them hold it
+ * (PROTOCOL rule 24). It makes no hint and repeats nothing: the sender tries again. A run also ends if an owner of an
+ * older release cannot read it, so that all owners get its states one by one.
  */
 final class LinkedWriteOperation {
     private final OperationContext context;
-    private final Reply.KeyRecord record;
+    private final List<Reply.KeyRecord> run;
     private final Consumer<LinkReply.Outcome> then;
     private final Route route;
     private final PutDecision decision;
     private final List<RequestId> waiting = new ArrayList<>(4);
     private Timers.Timer timer = Timers.Timer.NONE;
 
-    LinkedWriteOperation(OperationContext context, Reply.KeyRecord record, Consumer<LinkReply.Outcome> then) {
+    LinkedWriteOperation(OperationContext context, List<Reply.KeyRecord> run, Consumer<LinkReply.Outcome> then) {
         this.context = context;
-        this.record = record;
+        this.run = run;
         this.then = then;
-        this.route = context.route(record.key());
+        this.route = context.route(run.get(0).key());
         this.decision = new PutDecision(
                 context.settings.writeQuorum(),
                 false,
@@ -36,14 +37,21 @@ final class LinkedWriteOperation {
     }
 
     void start(int timeoutMillis) {
-        Request.Write own = null;
+        Request.ToReplica own = null;
         for (DiskId owner : route.placement().writers()) {
             if (!route.view().isReachable(owner)) {
                 continue;
             }
             RequestId id = context.calls.open(owner, reply -> replied(owner, reply));
             waiting.add(id);
-            Request.Write write = new Request.Write(id, route.fence(), record.key(), timeoutMillis, record.state());
+            Request.ToReplica write = run.size() > 1
+                    ? new Request.WriteRun(id, route.fence(), timeoutMillis, run)
+                    : new Request.Write(
+                            id,
+                            route.fence(),
+                            run.get(0).key(),
+                            timeoutMillis,
+                            run.get(0).state());
             if (owner.equals(context.self())) {
                 own = write;
             } else {
@@ -65,7 +73,8 @@ final class LinkedWriteOperation {
             end(LinkReply.Outcome.KEPT);
         } else if (reply instanceof Reply.NeedWhole) {
             end(LinkReply.Outcome.BYTES_MISSING);
-        } else if (waiting.isEmpty()) {
+        } else if (waiting.isEmpty()
+                || reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST) {
             end(LinkReply.Outcome.LATER);
         }
     }

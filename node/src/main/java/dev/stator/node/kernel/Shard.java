@@ -32,6 +32,7 @@ import dev.stator.node.port.Change;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Requester;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
@@ -46,7 +47,6 @@ import dev.stator.node.replica.Replica;
 import dev.stator.node.transfer.LocalRecords;
 import dev.stator.node.transfer.Transfers;
 import dev.stator.node.version.DotConflictException;
-import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.ring.DiskId;
@@ -182,7 +182,7 @@ public final class Shard {
                         config.lifetimes().leftoverMillis()),
                 ports,
                 calls,
-                new MovingRecords(settings.partitions(), records, replica, antiEntropy, calls),
+                new MovingRecords(settings.partitions(), records, leaves, replica, antiEntropy, calls),
                 replica::resume);
         this.listing = new Listing(ports, calls, fullOwners, settings.partitions(), settings.readQuorum());
         this.links = new Links(
@@ -458,7 +458,8 @@ public final class Shard {
     }
 
     /** The records of a shard for transfers. They are merged as replicas merge, under the same fence. */
-    private record MovingRecords(int partitions, Records records, Replica replica, AntiEntropy antiEntropy, Calls calls)
+    private record MovingRecords(
+            int partitions, Records records, MerkleLeaves leaves, Replica replica, AntiEntropy antiEntropy, Calls calls)
             implements LocalRecords {
         @Override
         public void drop(int partition, List<Change> notes, Storage.Progress progress) {
@@ -466,14 +467,20 @@ public final class Shard {
         }
 
         @Override
-        public void merge(Fence fence, Key key, KeyState state, Consumer<Boolean> then) {
-            Request.Write write = new Request.Write(calls.unanswered(), fence, key, Message.AGE_MILLIS_MAX, state);
-            replica.copy(write, reply -> then.accept(reply instanceof Reply.Kept));
+        public void isEmpty(int partition, Consumer<Boolean> then) {
+            leaves.read(partition, sums -> {
+                if (sums instanceof Storage.Leaves.Found found && found.sums().isEmpty()) {
+                    records.isEmpty(Span.of(partition, partitions), then);
+                } else {
+                    then.accept(false);
+                }
+            });
         }
 
         @Override
-        public void sync() {
-            records.sync(Storage.Progress.UNWATCHED);
+        public void merge(Fence fence, List<Reply.KeyRecord> run, Consumer<Boolean> then) {
+            Request.WriteRun write = new Request.WriteRun(calls.unanswered(), fence, Message.AGE_MILLIS_MAX, run);
+            replica.serve(write, reply -> then.accept(reply instanceof Reply.Kept));
         }
 
         @Override
@@ -496,8 +503,8 @@ public final class Shard {
         }
 
         @Override
-        public void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
-            coordinator.arrive(record, timeoutMillis, then);
+        public void arrive(List<Reply.KeyRecord> run, int timeoutMillis, Consumer<LinkReply.Outcome> then) {
+            coordinator.arrive(run, timeoutMillis, then);
         }
 
         @Override

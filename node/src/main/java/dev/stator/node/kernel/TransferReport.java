@@ -6,6 +6,7 @@ import dev.stator.node.transfer.Transfers;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
+import dev.stator.ring.change.TransferRate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hintsTotal keys that are kept for other nodes
  * @param transfers partitions that are being copied to this node
  * @param bytesLeft about how many bytes of values are still to be copied to this node
+ * @param rate at which replicas are copied to this node
  */
 public record TransferReport(
         long settled,
@@ -28,8 +30,10 @@ public record TransferReport(
         boolean isSealed,
         long hintsTotal,
         List<TransferProgress> transfers,
-        long bytesLeft) {
-    public static final TransferReport NONE = new TransferReport(0, List.of(), false, 0, List.of(), 0);
+        long bytesLeft,
+        TransferRate rate) {
+    public static final TransferReport NONE =
+            new TransferReport(0, List.of(), false, 0, List.of(), 0, TransferRate.NONE);
 
     public TransferReport {
         unfilled = List.copyOf(unfilled);
@@ -40,10 +44,12 @@ public record TransferReport(
         boolean isSealed = settled != null;
         Map<Integer, Integer> filled = new HashMap<>();
         List<TransferProgress> copying = new ArrayList<>();
+        TransferRate rate = TransferRate.NONE;
         for (Shard shard : shards) { // the seal is read first, so that no later hint is missing from the count
             isSealed &= shard.isSealed();
             filled.putAll(shard.transfers().filled());
             copying.addAll(shard.transfers().copying());
+            rate = rate.plus(shard.transfers().rate());
         }
         long hints = 0;
         for (Shard shard : shards) {
@@ -52,11 +58,11 @@ public record TransferReport(
             }
         }
         if (settled == null) {
-            return new TransferReport(0, List.of(), false, hints, copying, 0);
+            return new TransferReport(0, List.of(), false, hints, copying, 0, rate);
         }
         List<Integer> unfilled = unfilled(self, settled, filled);
         return new TransferReport(
-                settled.epoch().number(), unfilled, isSealed, hints, copying, bytesLeft(unfilled.size(), shards));
+                settled.epoch().number(), unfilled, isSealed, hints, copying, bytesLeft(unfilled.size(), shards), rate);
     }
 
     /** Partitions are about equally large. So those that were copied tell how large the others are. */

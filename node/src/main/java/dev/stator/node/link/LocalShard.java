@@ -5,6 +5,7 @@ import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.record.RecordReader;
 import dev.stator.ring.Key;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What links need of the other parts of their shard. On its loop; answers may come inside the call. */
@@ -15,8 +16,8 @@ public interface LocalShard {
     /** Answers as an owner of the partition. */
     void serve(MerkleRequest question, Consumer<Reply> answer);
 
-    /** Brings a state to the owners of its key. */
-    void arrive(Reply.KeyRecord record, int timeoutMillis, Consumer<LinkReply.Outcome> then);
+    /** Brings one state, or a run of states, to the owners. */
+    void arrive(List<Reply.KeyRecord> run, int timeoutMillis, Consumer<LinkReply.Outcome> then);
 
     /** May this shard keep hints of the partition that fewer than W owners hold? */
     boolean mayHaveUndeliveredHints(int partition);

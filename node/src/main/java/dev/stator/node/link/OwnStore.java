@@ -33,7 +33,7 @@ final class OwnStore implements Destination {
         } else if (request instanceof LinkRequest.States states) {
             List<Reply.KeyRecord> records =
                     states.records().stream().map(chunks::completed).toList();
-            queue.add(records, arrived, states.isBacklog() ? paced(records, then) : then);
+            queue.add(records, states.isBacklog(), arrived, states.isBacklog() ? paced(records, then) : then);
 
         } else if (request instanceof LinkRequest.Tombstones tombstones) {
             OwnerAnswers.tombstones(context, tombstones, then);

@@ -90,7 +90,12 @@ public sealed interface Reply extends Message {
     }
 
     record KeyRecord(Key key, KeyState state) {
-        private static long valueBytes(List<KeyRecord> records) {
+        /** May this record come after that one in a run? */
+        public boolean follows(KeyRecord before) {
+            return Long.compareUnsigned(before.key.position(), key.position()) <= 0;
+        }
+
+        public static long valueBytes(List<KeyRecord> records) {
             long bytes = 0;
             for (KeyRecord record : records) {
                 bytes += record.state().valueBytes();

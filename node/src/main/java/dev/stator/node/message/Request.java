@@ -2,6 +2,7 @@ package dev.stator.node.message;
 
 import dev.stator.node.version.KeyState;
 import dev.stator.ring.Key;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A question about one key. The receiver answers within {@code timeoutMillis} of sending, or not at all. */
@@ -29,6 +30,8 @@ public sealed interface Request extends Message {
             return new ReadHint(read.id, read.fence, read.key, left, read.withValues);
         } else if (this instanceof Write write) {
             return new Write(write.id, write.fence, write.key, left, write.state, write.isSynced);
+        } else if (this instanceof WriteRun run) {
+            return new WriteRun(run.id, run.fence, left, run.records);
         } else if (this instanceof Hint hint) {
             return new Hint(hint.id, hint.fence, hint.key, left, hint.state);
         } else if (this instanceof Forward it) {
@@ -76,6 +79,42 @@ public sealed interface Request extends Message {
         /** A write whose acknowledgement is as durable as the store's are. */
         public Write(RequestId id, Fence fence, Key key, int timeoutMillis, KeyState state) {
             this(id, fence, key, timeoutMillis, state, false);
+        }
+    }
+
+    /**
+     * "Merge these and keep them." A run has the states of neighbouring keys of one partition, in the order of a scan.
+     * Answered by {@link Reply.Kept} once all are durable, and otherwise as the {@link Write} of a state that was not
+     * kept. Other states may have been kept then.
+     */
+    record WriteRun(RequestId id, Fence fence, int timeoutMillis, List<Reply.KeyRecord> records) implements ToReplica {
+        public static final int RECORDS_MAX = 256;
+
+        public WriteRun {
+            records = List.copyOf(records);
+            if (records.isEmpty() || records.size() > RECORDS_MAX) {
+                throw new IllegalArgumentException("a run of " + records.size() + " records");
+            }
+            for (int i = 1; i < records.size(); i++) {
+                if (!records.get(i).follows(records.get(i - 1))) {
+                    throw new IllegalArgumentException("the keys of a run do not ascend by position");
+                }
+            }
+        }
+
+        /** The first key. */
+        @Override
+        public Key key() {
+            return records.get(0).key();
+        }
+
+        public Key lastKey() {
+            return records.get(records.size() - 1).key();
+        }
+
+        @Override
+        public long valueBytes() {
+            return Reply.KeyRecord.valueBytes(records);
         }
     }
 

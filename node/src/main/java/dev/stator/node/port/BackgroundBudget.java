@@ -1,7 +1,7 @@
 package dev.stator.node.port;
 
 /**
- * Limits the bytes per second that all background work of a node reads and sends, by the latency of its users. Without
+ * Limits the bytes per second that the background work of a node reads and sends, by the latency of its users. Without
  * users there is no limit. Any thread; never blocks for long, and never throws.
  */
 public interface BackgroundBudget {
@@ -23,6 +23,9 @@ public interface BackgroundBudget {
 
     /** Pays for a step of work. Returns how many milliseconds its job must pause, which is a second at most. */
     long spend(long bytes);
+
+    /** Counts a step of a move, which does not pay: it has a share of the node's time instead. */
+    void count(long bytes);
 
     long bytesPerSecond();
 

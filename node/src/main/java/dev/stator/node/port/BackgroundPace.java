@@ -3,8 +3,11 @@ package dev.stator.node.port;
 import java.util.OptionalLong;
 
 /**
- * Paces all background work of one shard by the {@link BackgroundBudget} of its node: repairs, moves, links, lists and
- * the background pass. The work runs in small steps, so that requests are served between two.
+ * Paces the background work of one shard by the {@link BackgroundBudget} of its node: repairs, links, lists and the
+ * background pass. The work runs in small steps, so that requests are served between two.
+ *
+ * <p>A move has a share of the time instead, since an overloaded store needs its new node, and a missing replica
+ * matters more than latency. While users wait too long, a move pauses after each step for as long as the step took.
  *
  * <p>A request is slow if it takes longer than the target, or clearly longer than the p99 without background work. The
  * target also says what is clearly longer: a target of 50 ms allows 50 % more, and one of 500 ms 500 %. One loop.
@@ -13,6 +16,8 @@ public final class BackgroundPace {
     private static final long BUSY_PAUSE_MILLIS = 10;
     private static final int PAGE_BYTES_MIN = 32 << 10;
     private static final int PAGE_BYTES_MAX = 1 << 20;
+    private static final int MOVE_PAGE_BYTES_BESIDE_USERS = 256 << 10;
+    private static final long MOVE_PAUSE_MILLIS_MAX = 1_000;
     private static final int PAGES_PER_SECOND = 100;
     private static final long REPORT_NANOS = 50_000_000;
     private static final long SLACK_NANOS_MIN = 1_000_000;
@@ -73,6 +78,20 @@ public final class BackgroundPace {
         long entries =
                 bytes == PAGE_BYTES_MAX ? entriesMax : Math.min(entriesMax, bytes / BackgroundBudget.RECORD_BYTES_MIN);
         return new Storage.PageLimit((int) entries, (int) bytes);
+    }
+
+    /** The size of a step of a move. */
+    public Storage.PageLimit movePage(int entriesMax) {
+        int bytes = hasUsers() ? MOVE_PAGE_BYTES_BESIDE_USERS : PAGE_BYTES_MAX;
+        return new Storage.PageLimit(
+                hasUsers() ? Math.min(entriesMax, (int) (bytes / BackgroundBudget.RECORD_BYTES_MIN)) : entriesMax,
+                bytes);
+    }
+
+    /** Runs the next step of a move. The last one had these records and bytes, and took {@code tookNanos}. */
+    public void nextOfMove(int records, long bytes, long tookNanos, Runnable step) {
+        budget.count(BackgroundBudget.cost(records, bytes));
+        timers.after(isBusy() ? Math.min(MOVE_PAUSE_MILLIS_MAX, tookNanos / 1_000_000) : 0, step);
     }
 
     /** Runs a step that costs the budget nothing after other work, and a little later while users wait. */

@@ -49,6 +49,10 @@ public record Span(long first, long last) {
         return (length >>> 1) * 2.0 + 1;
     }
 
+    public boolean overlaps(Span other) {
+        return Long.compareUnsigned(first, other.last) <= 0 && Long.compareUnsigned(other.first, last) <= 0;
+    }
+
     public boolean contains(Key key) {
         return Long.compareUnsigned(first, key.position()) <= 0 && Long.compareUnsigned(key.position(), last) <= 0;
     }

@@ -68,14 +68,6 @@ public interface Storage {
     /** Writes a batch atomically. */
     void write(List<Change> batch, Progress progress);
 
-    /**
-     * Writes a batch that may wait for the next {@link #write} or {@link #sync}, so that many batches share one group
-     * and one fsync.
-     */
-    default void writeLater(List<Change> batch, Progress progress) {
-        write(batch, progress);
-    }
-
     /** An applied write has deleted about this many bytes of a key. The storage may free their space sooner for it. */
     default void deleted(Table table, Key key, long bytes) {}
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *       returns. While a record is read for a taker, later takers of that key wait. So no two takers start from the
  *       same state.
  *   <li>{@link #write} makes a pending record. Takers see it at once, and readers once it is applied.
+ *   <li>{@link #takeRun} reads the records of neighbouring keys for their takers by one scan.
  *   <li>{@link #dropPartition} makes all records of a partition absent at once, for takers and readers, including
  *       records whose batches are not applied yet.
  * </ol>
@@ -58,6 +59,8 @@ public final class Records {
     private final Map<Key, Pending> pending = new HashMap<>();
     private final Map<Key, List<Taker>> waiting = new HashMap<>();
     private final List<Span> dropping = new ArrayList<>(0); // the disk still has their records, which are gone already
+    private final List<ScannedArc> scans = new ArrayList<>(0); // under way, or in use by takers
+    private @Nullable ScannedArc run; // while its takers run
     private long writes;
     private long durableWrites;
     private long drops; // a record read for a taker before the last drop may be gone
@@ -201,6 +204,40 @@ public final class Records {
         take(key, new Taker(taker, true));
     }
 
+    /**
+     * Scans the arc from {@code first} to {@code last} of one partition, and then runs {@code takers}. Each key that it
+     * takes before it returns needs no read of its own, unless the scan cannot tell its record.
+     */
+    public void takeRun(Key first, Key last, Storage.PageLimit limit, Runnable takers) {
+        Runnable scan = () -> scan(new Span(first.position(), last.position()), limit, scanned -> {
+            run = scanned;
+            takers.run();
+            run = null;
+        });
+        if (companion.isReady(first)) {
+            scan.run();
+        } else {
+            companion.prepare(first, scan, reason -> takers.run());
+        }
+    }
+
+    /** Tells later whether the span certainly has no record at that moment, applied or pending. */
+    public void isEmpty(Span span, Consumer<Boolean> then) {
+        scan(span, new Storage.PageLimit(1, 1), scanned -> then.accept(scanned.isEmpty()));
+    }
+
+    private void scan(Span span, Storage.PageLimit limit, Consumer<ScannedArc> then) {
+        ScannedArc scanned = new ScannedArc(span);
+        pending.keySet().forEach(scanned::changed);
+        dropping.forEach(scanned::dropped);
+        scans.add(scanned);
+        storage.scan(table, span, null, limit, scan -> {
+            scanned.read(scan);
+            then.accept(scanned);
+            scans.remove(scanned);
+        });
+    }
+
     private void take(Key key, Taker taker) {
         if (!companion.isReady(key)) {
             companion.prepare(key, () -> take(key, taker), taker.reader()::failed);
@@ -228,7 +265,8 @@ public final class Records {
     }
 
     private void takeFromStorage(Key key, Taker taker) {
-        StoredRecord now = inMemory(key, taker.needsBytes());
+        StoredRecord scanned = run == null ? null : run.record(key);
+        StoredRecord now = scanned == null ? inMemory(key, taker.needsBytes()) : scanned;
         if (now != null) {
             give(key, now, taker);
             return;
@@ -318,10 +356,7 @@ public final class Records {
         write(key, record, true, progress);
     }
 
-    /**
-     * @param isUsed whether the record is likely to be needed soon. If not, it stays out of the cache, and its write
-     *     may wait for a later one or for {@link #sync}
-     */
+    /** @param isUsed whether the record is likely to be needed soon. If not, it stays out of the cache */
     public void write(Key key, StoredRecord record, boolean isUsed, Storage.Progress progress) {
         StoredRecord before = before(key);
         StoredRecord marked = companion.marked(before == null ? StoredRecord.ABSENT : before, record);
@@ -347,6 +382,7 @@ public final class Records {
         Span span = drop.span();
         drops++;
         dropping.add(span);
+        scans.forEach(scanned -> scanned.dropped(span));
         pending.keySet().removeIf(span::contains);
         cache.forget(span);
         companion.dropped(partition);
@@ -399,6 +435,9 @@ public final class Records {
 
     private void replace(Key key, StoredRecord record, Change change, boolean isUsed, Storage.Progress progress) {
         writes++;
+        for (int i = 0; i < scans.size(); i++) {
+            scans.get(i).changed(key);
+        }
         StoredRecord before = before(key);
         Pending mine = pending.get(key);
         if (mine == null) {
@@ -415,12 +454,7 @@ public final class Records {
             companion.replaced(key, before, record, batch);
         }
         Storage.Progress watched = Deletion.watched(storage, table, key, before, record, progress);
-        Written written = new Written(key, record, mine, isUsed, watched);
-        if (isUsed) {
-            storage.write(batch, written);
-        } else {
-            storage.writeLater(batch, written);
-        }
+        storage.write(batch, new Written(key, record, mine, isUsed, watched));
     }
 
     /** Completes after an fsync that begins now or later, for acknowledgements of no change (PROTOCOL rule 9). */

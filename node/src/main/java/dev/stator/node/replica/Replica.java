@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A write is merged under the taken key, and acknowledged once durable. Missing bytes are asked for, and bytes
  *       that do not match their hash are refused. A write that changes nothing also waits for an fsync (PROTOCOL rule
  *       9).
+ *   <li>A run is merged state by state in the same way, after one scan for all of its keys ({@link RunMerge}).
  *   <li>A hint is merged in the same way, into the {@link HintBook}, while that has room. It is read from there.
  *   <li>A late write is dropped. While too many bytes wait for the disk, further writes are refused as BUSY. A
  *       write counts with the siblings that it keeps, since the record is written whole.
@@ -120,14 +121,7 @@ public final class Replica {
         serve(request, true, answer);
     }
 
-    /**
-     * Merges a record that moves here with its partition. It stays out of the cache, since users are not likely to need
-     * it soon.
-     */
-    public void copy(Request.Write write, Consumer<Reply> answer) {
-        serve(write, false, answer);
-    }
-
+    /** @param isUsed false for the states of a run, which stay out of the cache: users hardly need them soon */
     private void serve(Request.ToReplica request, boolean isUsed, Consumer<Reply> answer) {
         ClusterView now = view;
         if (now == null || request.fence().epoch() > now.ring().epoch().number()) {
@@ -144,6 +138,12 @@ public final class Replica {
                 hold(request, answer);
             } else {
                 merge(write, write.state(), records, isUsed, answer);
+            }
+        } else if (request instanceof Request.WriteRun run) {
+            if (now.ring().partitionOf(run.key()) != now.ring().partitionOf(run.lastKey())) {
+                refuse(request, Reply.Reason.NOT_OWNER, answer);
+            } else {
+                new RunMerge(run, clock, answer).start(records, (write, then) -> serve(write, false, then));
             }
         } else if (request instanceof Request.Hint hint) {
             keep(hint, placement, answer);

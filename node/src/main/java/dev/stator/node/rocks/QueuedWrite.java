@@ -1,6 +1,7 @@
 package dev.stator.node.rocks;
 
 import dev.stator.node.port.Storage.Progress;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ record QueuedWrite(List<Encoded> changes, Progress progress) {
 
         static Encoded dropping(Family family, byte[] first, byte[] end) {
             return new Encoded(family, first, null, end);
+        }
+
+        /** Does an earlier change have no effect, if this one follows it in the same group? */
+        boolean replaces(Encoded earlier) {
+            return family == earlier.family && earlier.end == null && Arrays.equals(key, earlier.key);
         }
 
         long bytes() {

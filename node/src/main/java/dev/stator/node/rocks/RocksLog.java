@@ -114,11 +114,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
         batch.clear();
         try {
             for (ShardBatch shard : group) {
-                for (QueuedWrite write : shard.writes()) {
-                    for (QueuedWrite.Encoded change : write.changes()) {
-                        add(change);
-                    }
-                }
+                add(shard);
             }
             if (batch.count() == 0) {
                 return;
@@ -129,6 +125,26 @@ final class RocksLog implements CommitLog, AutoCloseable {
             groups = next;
         } catch (RocksDBException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Neighbouring records change the same leaf one after the other, and only its last sum is written. */
+    private void add(ShardBatch shard) throws RocksDBException {
+        QueuedWrite.Encoded leaf = null;
+        for (QueuedWrite write : shard.writes()) {
+            for (QueuedWrite.Encoded change : write.changes()) {
+                if (change.family() != Family.LEAVES) {
+                    add(change);
+                    continue;
+                }
+                if (leaf != null && !change.replaces(leaf)) {
+                    add(leaf);
+                }
+                leaf = change;
+            }
+        }
+        if (leaf != null) {
+            add(leaf);
         }
     }
 

@@ -27,14 +27,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The storage of one shard, on top of the node's {@link RocksEngine}. All calls run on the shard's loop. All writes of
  * one turn of the loop go to the {@link GroupCommit} as one batch, so the shards share a queue once per turn and not
- * once per write. Writes that may wait join the batch of a later turn.
+ * once per write.
  */
 final class RocksStorage implements Storage {
     private static final Logger log = LoggerFactory.getLogger(RocksStorage.class);
     private static final int LARGE_BYTES = 256 * 1024;
     private static final int LOOP_WAIT_MILLIS = 2_000; // the loop may have ended
     private static final int SINK_BYTES_MAX = 64 * 1024;
-    private static final long WAITING_BYTES_MAX = 4 << 20;
 
     private final RocksEngine engine;
     private final ShardLoop loop;
@@ -43,7 +42,6 @@ final class RocksStorage implements Storage {
     private final AtomicLong queuedBytes = new AtomicLong(); // written by the loop only
     private ByteSink sink = new ByteSink(4 * 1024);
     private @Nullable ShardBatch gathering;
-    private boolean isSubmitDue; // at the end of this turn
     private boolean isClosed;
 
     RocksStorage(RocksEngine engine, ShardLoop loop) {
@@ -169,12 +167,7 @@ final class RocksStorage implements Storage {
 
     @Override
     public void write(List<Change> batch, Progress progress) {
-        gather(encoded(batch, progress), false);
-    }
-
-    @Override
-    public void writeLater(List<Change> batch, Progress progress) {
-        gather(encoded(batch, progress), true);
+        gather(encoded(batch, progress));
     }
 
     private QueuedWrite encoded(List<Change> batch, Progress progress) {
@@ -240,10 +233,10 @@ final class RocksStorage implements Storage {
 
     @Override
     public void sync(Progress progress) {
-        gather(QueuedWrite.syncOnly(progress), false);
+        gather(QueuedWrite.syncOnly(progress));
     }
 
-    private void gather(QueuedWrite write, boolean mayWait) {
+    private void gather(QueuedWrite write) {
         if (isClosed) {
             loop.run(() -> write.progress().failed(RocksEngine.CLOSED));
             return;
@@ -252,18 +245,14 @@ final class RocksStorage implements Storage {
         if (batch == null) {
             batch = engine.newBatch(loop, whenSettled);
             gathering = batch;
-        }
-        batch.add(write);
-        if (!isSubmitDue && (!mayWait || batch.bytes() >= WAITING_BYTES_MAX)) {
-            isSubmitDue = true;
             loop.run(this::submitBatch);
         }
+        batch.add(write);
         queuedBytes.lazySet(queuedBytes.get() + write.bytes());
     }
 
     private void submitBatch() {
         ShardBatch batch = gathering;
-        isSubmitDue = false;
         if (batch != null) {
             gathering = null;
             engine.submit(batch);

@@ -7,6 +7,7 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.TransferProgress;
 import dev.stator.node.port.Calls;
+import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
@@ -16,9 +17,7 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The leaving owner gives all of its records, page by page. If that owner is removed, N-W+1 of the other owners
- *       give theirs, or all that are left: one of them has each acknowledged write.
- *   <li>While one page is merged into the own records, the next one is on its way. Memory holds at most two pages. A
- *       page becomes durable with one fsync.
+ *       give theirs, or all that are left: one of them has each acknowledged write. Each source after the first
+ *       is told what is here, and sends only the records that differ.
+ *   <li>While one page is merged into the own records, the next one is on its way. Memory holds at most two pages.
+ *       A page is merged in runs, each of which is read by one scan and written in one group.
  *   <li>After a failure the copy continues behind the last merged page, and after a crash behind the last noted page.
  *   <li>When all is copied, the {@link KeptHints} of the partition must cost no write a copy. Then all is synced, and
  *       the partition is noted as filled.
@@ -45,7 +45,6 @@ final class IncomingTransfer {
 
     private static final int PAGE_TIMEOUT_MILLIS = 9_000;
     private static final long RETRY_MILLIS = 500;
-    private static final int RECORDS_PER_STEP = 64;
     private static final int PAGES_PER_NOTE = 16;
 
     private final TransferContext context;
@@ -63,11 +62,10 @@ final class IncomingTransfer {
     private Optional<Key> asked; // all up to this key have been asked for
     private boolean isLastAsked;
     private Reply.@Nullable Page next;
-    private Reply.@Nullable Page merging;
-    private final Deque<Reply.KeyRecord> toMerge = new ArrayDeque<>();
-    private int unfinished; // merges of this page
-    private boolean hasFailed;
-    private int attempt; // merges of earlier attempts are ignored
+    private boolean isMerging;
+    private boolean isScanning; // for the digests of the next request
+    private boolean knowsDigests = true; // false for a source of an older release
+    private int attempt; // merges and scans of earlier attempts are ignored
     private Timers.@Nullable Timer retry;
     private @Nullable RequestId request;
     private int unnotedPages;
@@ -183,13 +181,16 @@ final class IncomingTransfer {
             merged = Optional.empty();
             asked = Optional.empty();
             isLastAsked = false;
+            knowsDigests = true;
         }
-        if (merging == null && next != null) {
-            merge(next);
+        Reply.Page page = next;
+        if (!isMerging && page != null) {
             next = null;
+            isMerging = true;
+            merge(page, 0, attempt);
         }
         // a merge that fails at once may have given the source up
-        if (source != null && request == null && !isLastAsked && next == null) {
+        if (source != null && retry == null && request == null && !isScanning && !isLastAsked && next == null) {
             ask(source);
         }
     }
@@ -228,6 +229,33 @@ final class IncomingTransfer {
     }
 
     private void ask(DiskId from) {
+        if (copied.isEmpty() || !knowsDigests) {
+            ask(from, List.of());
+            return;
+        }
+        int mine = attempt;
+        isScanning = true;
+        Span span = Span.of(partition, context.partitions());
+        Storage.PageLimit limit = new Storage.PageLimit(PageRequest.HELD_MAX, PageServer.PAGE_BYTES_MAX);
+        context.ports().storage().scanRecords(span, PageServer.METADATA, asked.orElse(null), limit, scan -> {
+            if (!isEnded && mine == attempt) {
+                isScanning = false;
+                ask(from, scan instanceof Storage.Scan.Page page ? digests(page) : List.of());
+            }
+        });
+    }
+
+    private static List<Long> digests(Storage.Scan.Page page) {
+        List<Long> digests = new ArrayList<>(page.entries().size());
+        for (Storage.Entry entry : page.entries()) {
+            if (entry.record() instanceof Storage.Lookup.Found found) {
+                digests.add(PageRequest.digest(entry.key(), found.record().state()));
+            }
+        }
+        return digests;
+    }
+
+    private void ask(DiskId from, List<Long> held) {
         RequestId id = context.calls().open(from, PAGE_TIMEOUT_MILLIS, reply -> {
             request = null;
             if (reply.orElse(null) instanceof Reply.Page page) {
@@ -235,12 +263,16 @@ final class IncomingTransfer {
                 isLastAsked = page.isLast();
                 asked = lastOf(page).or(() -> asked);
                 resume();
+            } else if (reply.orElse(null) instanceof Reply.Refused refused
+                    && refused.reason() == Reply.Reason.UNKNOWN_REQUEST) {
+                knowsDigests = false;
+                resume();
             } else {
                 failed();
             }
         });
         request = id;
-        context.ports().network().send(from, new PageRequest(id, fence(), partition, asked));
+        context.ports().network().send(from, new PageRequest(id, fence(), partition, asked, held));
     }
 
     private void forgetRequest() {
@@ -260,53 +292,31 @@ final class IncomingTransfer {
                 : Optional.of(page.records().get(page.records().size() - 1).key());
     }
 
-    private void merge(Reply.Page page) {
-        merging = page;
-        hasFailed = false;
-        toMerge.addAll(page.records());
-        mergeSome(attempt);
-    }
-
-    /** Merges a few records, and lets other work run before the next ones. */
-    private void mergeSome(int mine) {
+    /** Merges the run of a page that begins at {@code from}, and then the next one. */
+    private void merge(Reply.Page page, int from, int mine) {
         if (isEnded || mine != attempt) {
             return;
+        } else if (from == page.records().size()) {
+            endPage(page);
+            return;
         }
-        Fence fence = fence();
-        Consumer<Boolean> then = isMerged -> {
-            if (mine == attempt) {
-                unfinished--;
-                hasFailed |= !isMerged;
-                endPageIfMerged();
+        int to = Math.min(page.records().size(), from + Request.WriteRun.RECORDS_MAX);
+        List<Reply.KeyRecord> run = page.records().subList(from, to);
+        Clock.Ticks began = context.ports().clock().monotonic();
+        context.records().merge(fence(), run, isMerged -> {
+            if (isMerged) {
+                long took = context.ports().clock().monotonic().nanosSince(began);
+                context.ports()
+                        .pace()
+                        .nextOfMove(run.size(), Reply.KeyRecord.valueBytes(run), took, () -> merge(page, to, mine));
+            } else if (mine == attempt) {
+                failed();
             }
-        };
-        int merged = 0;
-        long mergedBytes = 0;
-        while (merged < RECORDS_PER_STEP && !toMerge.isEmpty()) {
-            Reply.KeyRecord record = toMerge.remove();
-            merged++;
-            mergedBytes += record.state().valueBytes();
-            unfinished++;
-            context.records().merge(fence, record.key(), record.state(), then);
-        }
-        if (toMerge.isEmpty()) {
-            context.records().sync();
-            endPageIfMerged();
-        } else {
-            context.ports().pace().next(merged, mergedBytes, () -> mergeSome(mine));
-        }
+        });
     }
 
-    private void endPageIfMerged() {
-        Reply.Page page = merging;
-        if (isEnded || page == null || !toMerge.isEmpty() || unfinished > 0) {
-            return;
-        }
-        merging = null;
-        if (hasFailed) {
-            failed();
-            return;
-        }
+    private void endPage(Reply.Page page) {
+        isMerging = false;
         merged = lastOf(page).or(() -> merged);
         records += page.records().size();
         bytes += page.valueBytes();
@@ -340,9 +350,8 @@ final class IncomingTransfer {
     private void failed() {
         attempt++;
         forgetRequest();
-        toMerge.clear();
-        unfinished = 0;
-        merging = null;
+        isMerging = false;
+        isScanning = false;
         next = null;
         asked = merged;
         isLastAsked = false;

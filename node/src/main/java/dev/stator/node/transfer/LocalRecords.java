@@ -1,9 +1,9 @@
 package dev.stator.node.transfer;
 
 import dev.stator.node.message.Fence;
+import dev.stator.node.message.Reply;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Storage;
-import dev.stator.node.version.KeyState;
 import dev.stator.ring.Key;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,15 +13,15 @@ public interface LocalRecords {
     /** Makes all records of the partition absent. {@code notes} are in the same batch. */
     void drop(int partition, List<Change> notes, Storage.Progress progress);
 
-    /**
-     * Merges another owner's state of a key into the own record.
-     *
-     * @param then learns later whether the state is durable in the own record; it may wait for {@link #sync}
-     */
-    void merge(Fence fence, Key key, KeyState state, Consumer<Boolean> then);
+    /** Tells later whether the partition certainly has no records and no sums at that moment. */
+    void isEmpty(int partition, Consumer<Boolean> then);
 
-    /** Makes all that was merged before durable, with one fsync. */
-    void sync();
+    /**
+     * Merges a run of another owner's states into the own records.
+     *
+     * @param then learns whether all are written; they are durable after the next sync at the latest
+     */
+    void merge(Fence fence, List<Reply.KeyRecord> run, Consumer<Boolean> then);
 
     /** Replaces the damaged record of this key by the other owners' states. */
     void repair(Key key);

@@ -5,6 +5,8 @@ import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.TransferProgress;
 import dev.stator.node.port.Calls;
+import dev.stator.node.port.Change;
+import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Timers;
@@ -12,6 +14,7 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
+import dev.stator.ring.change.TransferRate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,9 +55,11 @@ public final class Transfers {
      * @param copying the transfers under way
      * @param copied how many partitions were copied as a whole since the process started
      * @param bytes of values that were copied since then
+     * @param rate of the last minute; zero soon after the last move
      */
-    public record Report(Map<Integer, Integer> filled, List<TransferProgress> copying, int copied, long bytes) {
-        public static final Report NONE = new Report(Map.of(), List.of(), 0, 0);
+    public record Report(
+            Map<Integer, Integer> filled, List<TransferProgress> copying, int copied, long bytes, TransferRate rate) {
+        public static final Report NONE = new Report(Map.of(), List.of(), 0, 0, TransferRate.NONE);
 
         public Report {
             filled = Map.copyOf(filled);
@@ -92,6 +97,7 @@ public final class Transfers {
     private static final long AGAIN_MILLIS = 500;
 
     private final Settings settings;
+    private final Clock clock;
     private final Timers timers;
     private final Storage storage;
     private final LocalRecords records;
@@ -100,6 +106,7 @@ public final class Transfers {
     private final PageServer server;
     private final DepartedPartitions leftovers;
     private final Map<Integer, Joining> joining = new TreeMap<>();
+    private final RateWindow window = new RateWindow();
     private @Nullable ClusterView view;
     private volatile Report report = Report.NONE;
     private int copied;
@@ -112,13 +119,14 @@ public final class Transfers {
      */
     public Transfers(Settings settings, Ports ports, Calls calls, LocalRecords records, Runnable entered) {
         this.settings = settings;
+        this.clock = ports.clock();
         this.timers = ports.timers();
         this.storage = ports.storage();
         this.records = records;
         this.entered = entered;
         this.context = new IncomingTransfer.TransferContext(
                 ports, calls, records, settings.partitions(), settings.writeQuorum());
-        this.server = new PageServer(storage, records, ports.pace());
+        this.server = new PageServer(ports, records);
         this.leftovers = new DepartedPartitions(
                 ports.clock(),
                 timers,
@@ -204,15 +212,34 @@ public final class Transfers {
                 return;
             }
             one.note = PartitionNote.read(found.value());
-            if (!one.note.isOf(one.placementVersion)) {
-                one.note = PartitionNote.joining(one.placementVersion);
-                records.drop(partition, List.of(one.note.change(partition)), Storage.Progress.UNWATCHED);
+            if (one.note.isOf(one.placementVersion)) {
+                endEntering(one);
+            } else {
+                records.isEmpty(partition, isEmpty -> begin(partition, one, isEmpty));
             }
-            one.stage = one.note.stage() == PartitionNote.Stage.FILLED ? Stage.FILLED : Stage.WAITING;
-            entered.run();
-            startNext();
-            publish();
         });
+    }
+
+    /** A drop causes a flush and a compaction, so an empty partition gets only its note. */
+    private void begin(int partition, Joining one, boolean isEmpty) {
+        if (joining.get(partition) != one) {
+            return;
+        }
+        one.note = PartitionNote.joining(one.placementVersion);
+        List<Change> note = List.of(one.note.change(partition));
+        if (isEmpty) {
+            storage.write(note, Storage.Progress.UNWATCHED);
+        } else {
+            records.drop(partition, note, Storage.Progress.UNWATCHED);
+        }
+        endEntering(one);
+    }
+
+    private void endEntering(Joining one) {
+        one.stage = one.note.stage() == PartitionNote.Stage.FILLED ? Stage.FILLED : Stage.WAITING;
+        entered.run();
+        startNext();
+        publish();
     }
 
     /** Must requests for this partition wait, since the data may be of an earlier time? */
@@ -223,6 +250,13 @@ public final class Transfers {
 
     private void check() {
         startNext();
+        if (!joining.isEmpty() || window.isOpen()) {
+            double begun = report.copying().stream()
+                    .mapToDouble(TransferProgress::share)
+                    .sum();
+            window.add(clock.monotonic(), report.bytes(), copied + begun, !joining.isEmpty());
+            publish();
+        }
         timers.nextPeriod(CHECK_MILLIS, this::check);
     }
 
@@ -288,7 +322,7 @@ public final class Transfers {
                 bytes += one.transfer.progress().bytes();
             }
         }
-        report = new Report(filled, copying, copied, bytes);
+        report = new Report(filled, copying, copied, bytes, window.rate());
     }
 
     /** The state of a moment ago. Any thread. */

@@ -36,7 +36,7 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 4;
+    static final int LEVEL = 5;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -68,10 +68,15 @@ public final class MessageCodec {
     private static final int OBJECTIONS = 42;
     private static final int PAGE = 43;
     private static final int KEYS = 44;
+    private static final int FURTHER_REQUEST = 45; // its first byte names the request
     private static final int HINTED_KEYS_REQUEST = 47; // all numbers below the replies are taken
     private static final int ANNOUNCE = 48;
     private static final int PULL = 49;
     private static final int PUSH = 50;
+
+    // The first byte of a FURTHER_REQUEST.
+    private static final int WRITE_RUN = 0;
+    private static final int PAGE_REQUEST_WITH_DIGESTS = 1;
 
     private static final Map<Class<? extends Message>, Integer> TYPES = Map.ofEntries(
             Map.entry(Request.Read.class, READ),
@@ -132,6 +137,8 @@ public final class MessageCodec {
             return KEYS_OF_ARC;
         } else if (message instanceof KeysRequest keys && keys.isForHints()) {
             return HINTED_KEYS_REQUEST;
+        } else if (isFurtherRequest(message)) {
+            return FURTHER_REQUEST;
         }
         Integer type = TYPES.getOrDefault(message.getClass(), GossipCodec.TYPES.get(message.getClass()));
         if (type == null) {
@@ -142,6 +149,9 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
+        if (isFurtherRequest(message)) {
+            return 5;
+        }
         if (message instanceof Request.ReadHint || message instanceof KeysRequest keys && keys.isForHints()) {
             return 4;
         }
@@ -152,6 +162,11 @@ public final class MessageCodec {
             return 2;
         }
         return message instanceof KeysRequest ? 1 : 0;
+    }
+
+    private static boolean isFurtherRequest(Message message) {
+        return message instanceof Request.WriteRun
+                || message instanceof PageRequest page && !page.held().isEmpty();
     }
 
     private static boolean hasArc(Message message) {
@@ -169,6 +184,9 @@ public final class MessageCodec {
     }
 
     static void write(Message message, ByteSink sink) {
+        if (isFurtherRequest(message)) {
+            sink.int8(message instanceof Request.WriteRun ? WRITE_RUN : PAGE_REQUEST_WITH_DIGESTS);
+        }
         if (message instanceof Request request) {
             writeRequest(request, sink);
         } else if (message instanceof Reply reply) {
@@ -192,6 +210,10 @@ public final class MessageCodec {
         sink.int64(request.id().bits()).varint(Math.max(0, request.timeoutMillis()));
         if (request instanceof Request.ToReplica toReplica) {
             sink.varint(toReplica.fence().epoch()).varint(toReplica.fence().placementVersion());
+            if (request instanceof Request.WriteRun run) {
+                PageCodec.writeRecords(run.records(), sink);
+                return;
+            }
             sink.sized(request.key().bytes());
             if (request instanceof Request.Read read) {
                 sink.int64(read.digest());
@@ -227,7 +249,7 @@ public final class MessageCodec {
         if (question instanceof MerkleRequest tree) {
             MerkleCodec.writeRequest(tree, sink);
         } else if (question instanceof PageRequest page) {
-            MerkleCodec.writeKey(page.after(), sink);
+            PageCodec.writeRequest(page, sink);
         } else if (question instanceof KeysRequest keys) {
             PageCodec.writeRequest(keys, sink);
         }
@@ -259,7 +281,7 @@ public final class MessageCodec {
     /** @throws MalformedBytesException for a type or bytes that {@link #write} does not produce */
     static Message read(int type, ByteSource source) {
         try {
-            Message message = type < STATE || type == HINTED_KEYS_REQUEST
+            Message message = type < STATE || type == HINTED_KEYS_REQUEST || type == FURTHER_REQUEST
                     ? readRequest(type, source)
                     : type < ANNOUNCE
                             ? readReply(type, source)
@@ -272,6 +294,9 @@ public final class MessageCodec {
     }
 
     private static Message readRequest(int type, ByteSource source) {
+        if (type == FURTHER_REQUEST) {
+            return readFurtherRequest(source.int8(), readId(source), source);
+        }
         RequestId id = readId(source);
         if (type == HINTED_KEYS_REQUEST) {
             return PageCodec.readKeysRequest(id, readFence(source), MerkleCodec.readPartition(source), source)
@@ -313,6 +338,16 @@ public final class MessageCodec {
             case HINT -> new Request.Hint(id, fence, key, timeoutMillis, StateCodec.read(source));
             default -> throw new MalformedBytesException("no request of type " + type);
         };
+    }
+
+    private static Message readFurtherRequest(int kind, RequestId id, ByteSource source) {
+        if (kind == WRITE_RUN) {
+            int timeoutMillis = source.count(Integer.MAX_VALUE);
+            return new Request.WriteRun(id, readFence(source), timeoutMillis, PageCodec.readRecords(source));
+        } else if (kind == PAGE_REQUEST_WITH_DIGESTS) {
+            return PageCodec.readPageRequest(id, readFence(source), MerkleCodec.readPartition(source), source);
+        }
+        throw new MalformedBytesException("no further request of kind " + kind);
     }
 
     private static Fence readFence(ByteSource source) {

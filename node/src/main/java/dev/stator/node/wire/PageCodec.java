@@ -2,6 +2,7 @@ package dev.stator.node.wire;
 
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.version.ByteSink;
@@ -14,6 +15,19 @@ import java.util.Optional;
 /** Encodes the questions for a partition's records and their answers, by the conventions of {@link MessageCodec}. */
 public final class PageCodec {
     private PageCodec() {}
+
+    static void writeRequest(PageRequest request, ByteSink sink) {
+        MerkleCodec.writeKey(request.after(), sink);
+        if (!request.held().isEmpty()) {
+            sink.list(request.held(), sink::int64);
+        }
+    }
+
+    /** Reads a request that has digests. */
+    static PageRequest readPageRequest(RequestId id, Fence fence, int partition, ByteSource source) {
+        Optional<Key> after = MerkleCodec.readOptionalKey(source);
+        return new PageRequest(id, fence, partition, after, source.list(PageRequest.HELD_MAX, ByteSource::int64));
+    }
 
     static void writeRequest(KeysRequest request, ByteSink sink) {
         sink.varint(request.count());

@@ -150,6 +150,8 @@ final class FrameSamples {
         add(new MerkleRequest.CompareTombstones(ID, FENCE, 400, 0, PurgeStep.COMPARE, SUMS));
         addEach(PurgeStep.values(), step -> new MerkleRequest.CompareTombstones(ID, FENCE, 400, -401, step, SUMS));
         add(new PageRequest(ID, FENCE, 400, Optional.empty()));
+        add("digests", new PageRequest(ID, FENCE, 400, Optional.of(KEY), List.of(401L, -402L)));
+        add(new Request.WriteRun(ID, FENCE, 400, RECORDS.subList(0, 1)));
         add(new KeysRequest(ID, FENCE, 400, 401, Optional.of(KEY), Optional.of(OTHER_KEY), 402, true));
         add("hints", new KeysRequest(ID, FENCE, 400, 1, Optional.of(KEY), Optional.empty(), 402, true).forHints());
         add(new Reply.Leaves(ID, Map.of(41, SUM)));

@@ -85,6 +85,10 @@ public final class RandomMessages {
                         fence(),
                         random.nextInt(1 << 20),
                         random.nextBoolean() ? Optional.empty() : Optional.of(key())),
+                () -> new PageRequest(
+                        id(), fence(), 3, Optional.of(key()), List.of(random.nextLong(), random.nextLong())),
+                () -> new Request.WriteRun(
+                        id(), fence(), random.nextInt(10_000), List.of(new Reply.KeyRecord(key(), state()))),
                 () -> new KeysRequest(
                         id(),
                         fence(),

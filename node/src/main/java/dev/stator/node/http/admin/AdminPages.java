@@ -145,6 +145,8 @@ record AdminPages(
         body.put("treePairsDue", now.treePairsDue());
         body.put("transfers", transfers(report));
         body.put("transferBytesLeft", report.bytesLeft());
+        body.put("transferBytesPerSecond", report.rate().bytesPerSecond());
+        body.put("transferReplicasPerSecond", report.rate().replicasPerSecond());
         body.put("partitionBytes", now.partitionBytes());
         body.put("members", members(now));
         body.put(
