@@ -2937,11 +2937,17 @@ spec:
                   bytes:
                     description: bytes estimates how many bytes will move.
                     type: integer
+                  bytesPerSecond:
+                    description: The nodes have received this many bytes of values a second in the last minute.
+                    type: integer
                   id:
                     description: Setting the annotation stator.dev/approve-plan to this ID starts the plan. It is absent when no plan waits for approval.
                     type: string
                   moves:
                     description: This many partition replicas will move.
+                    type: integer
+                  secondsLeft:
+                    description: secondsLeft estimates how long the remaining moves take at that rate.
                     type: integer
                 type: object
               pools:

@@ -3,6 +3,8 @@ package dev.stator.cli.local;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.ring.change.Progress;
+import dev.stator.ring.change.TransferRate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a local cluster towards its manifest.
@@ -11,8 +13,18 @@ import dev.stator.ring.change.Progress;
  * @param replicas all replicas of the store; one replica is one partition at one of its owners
  * @param moving replicas that are being copied now
  * @param left replicas that are not copied yet, the moving ones included
+ * @param rate at which replicas are copied; null if the driver has not asked the nodes
  */
-public record ChangeState(Phase phase, String message, int replicas, int moving, int left) {
+public record ChangeState(
+        Phase phase,
+        String message,
+        int replicas,
+        int moving,
+        int left,
+        @Nullable TransferRate rate) {
+    public ChangeState(Phase phase, String message, int replicas, int moving, int left) {
+        this(phase, message, replicas, moving, left, null);
+    }
 
     /** The phases of a change. */
     public enum Phase {
@@ -37,6 +49,15 @@ public record ChangeState(Phase phase, String message, int replicas, int moving,
                 progress.replicas(),
                 progress.moving(),
                 progress.left());
+    }
+
+    ChangeState at(TransferRate measured) {
+        return new ChangeState(phase, message, replicas, moving, left, measured);
+    }
+
+    /** Returns the rate and the time left as words to append to a progress; none while nothing is copied. */
+    public String describeRate() {
+        return rate == null ? "" : rate.describe(left);
     }
 
     String toJson() {

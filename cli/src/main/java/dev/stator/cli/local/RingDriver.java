@@ -18,6 +18,7 @@ import dev.stator.ring.change.Progress;
 import dev.stator.ring.change.RingChange;
 import dev.stator.ring.change.SilentDisks;
 import dev.stator.ring.change.Target;
+import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.plan.PlacementPlanner;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -51,7 +52,7 @@ final class RingDriver {
     private Set<String> answering = Set.of();
 
     /** The {@code /status} of a running node. */
-    private record Observation(DiskId diskId, long epoch, Optional<DiskReport> report) {}
+    private record Observation(DiskId diskId, long epoch, Optional<DiskReport> report, TransferRate rate) {}
 
     RingDriver(RingFile file, RingPublisher publisher) {
         this.file = file;
@@ -84,15 +85,18 @@ final class RingDriver {
         Limits limits = new Limits(replication.readQuorum(), replication.writeQuorum());
         Instant monotonic = Instant.EPOCH.plusNanos(System.nanoTime());
         RingChange change = RingChange.next(ring, target, reports, silent.of(ring, disks.values(), monotonic), limits);
+        TransferRate rate =
+                observed.values().stream().map(Observation::rate).reduce(TransferRate.NONE, TransferRate::plus);
         if (change instanceof RingChange.Publish publish) {
             file.write(publish.ring());
             publish(publish.ring(), identity, observed);
-            return ChangeState.changing(publish.progress(), publish.story());
+            return ChangeState.changing(publish.progress(), publish.story()).at(rate);
         }
         publish(ring, identity, observed);
         return change instanceof RingChange.Hold hold
                 ? ChangeState.waiting(
-                        hold.progress(), hold.message(), hold.reason().isWarning())
+                                hold.progress(), hold.message(), hold.reason().isWarning())
+                        .at(rate)
                 : ChangeState.done(new Progress(ring.factor() * ring.partitions(), 0, 0));
     }
 
@@ -125,7 +129,10 @@ final class RingDriver {
                 observed.put(
                         node,
                         new Observation(
-                                diskId, status.get().path("epoch").asLong(), NodeAdmin.diskReport(status.get())));
+                                diskId,
+                                status.get().path("epoch").asLong(),
+                                NodeAdmin.diskReport(status.get()),
+                                NodeAdmin.transferRate(status.get())));
             }
         }
         answering = Set.copyOf(observed.keySet());

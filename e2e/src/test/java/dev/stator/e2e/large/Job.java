@@ -11,7 +11,10 @@ enum Job {
     SIZING,
     PREFIX,
     NODE_RETURNS,
+    REFILL,
     MOVE,
+    MOVE_LIGHT,
+    MOVE_SATURATED,
     FILL,
     REGION_RETURNS,
     LATENCY,
@@ -48,7 +51,10 @@ enum Job {
             case SIZING -> SizingJob.run(run);
             case PREFIX -> PrefixJob.run(run);
             case NODE_RETURNS -> NodeReturnsJob.run(run);
+            case REFILL -> RefillJob.run(run);
             case MOVE -> MoveJob.run(run);
+            case MOVE_LIGHT -> MoveJob.besideUsers(run, false);
+            case MOVE_SATURATED -> MoveJob.besideUsers(run, true);
             case FILL -> FillJob.run(run);
             case REGION_RETURNS -> RegionReturnsJob.run(run);
             case LATENCY -> LatencyJob.run(run);

@@ -4,7 +4,7 @@ import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.util.Map;
 
-/** Measures what docs/SIZING.md computes with: the disk of a key, the cost of a request, and the refill of a disk. */
+/** Measures what docs/SIZING.md computes with: the disk of a key, and the cost of a request. */
 final class SizingJob {
     private SizingJob() {}
 
@@ -17,7 +17,6 @@ final class SizingJob {
                 requests(run, store, client, "sizing-reads", 1);
                 requests(run, store, client, "sizing-writes", 0);
             }
-            replaceDisk(run, store);
         }
     }
 
@@ -47,19 +46,5 @@ final class SizingJob {
         details.put("cpuMicros", Math.round(1e6 * cost.cpuSeconds() / window.requests()));
         details.put("peakMiB", meter.largestMebibytes(ProcessUsage::residentBytesMax));
         run.report().row(row, cost, details);
-    }
-
-    private static void replaceDisk(Run run, Store store) throws IOException, InterruptedException {
-        String name = store.nodes().get(2).name();
-        store.command("stop", name, "--kill").await();
-        Meter meter = new Meter(store);
-        store.command("start", name, "--wipe").await();
-        run.waiting().until("the first transfer", () -> Waiting.unless(received(store) > 0, "nothing has arrived"));
-        store.apply().await();
-        run.report().row("sizing-replace", meter.cost(), Map.of("receivedMB", Math.round(received(store) / 1e6)));
-    }
-
-    private static double received(Store store) throws IOException {
-        return store.nodes().get(2).metrics().sum("stator_transfer_bytes_total");
     }
 }

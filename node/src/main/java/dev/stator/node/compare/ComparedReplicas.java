@@ -9,6 +9,11 @@ public interface ComparedReplicas {
     /** Does the other side's own comparison bring the keys that only it has? */
     boolean isOneWay();
 
+    /** Where this owner begins to fill the other side, as a share of the partition, from 0 to below 1. */
+    default double shareBefore() {
+        return 0;
+    }
+
     /** How many arcs may be examined at a time. */
     int arcsAtOnce();
 

@@ -7,12 +7,15 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Narrows differing leaves down to small arcs, and reconciles these:
  *
  * <ol>
  *   <li>An arc with few keys, or with none at one side, is reconciled as a whole.
+ *       A link sends neighbouring leaves as one arc if the other store has none of their
+ *       keys, so that they arrive as long runs.
  *   <li>Of any other arc, the sums of its {@value Arc#PARTS} parts are compared. No record is read for that.
  *   <li>If most parts differ, the arc is reconciled as a whole. That includes a side that cannot tell its sums, such as
  *       an older release. Otherwise each differing part is treated as the arc was.
@@ -30,6 +33,9 @@ final class MerkleDescent {
      * Several owners may fill the other side. Each checks again after so many full leaves, and skips what has arrived.
      */
     private static final int FILLED_LEAVES_MAX = 16;
+
+    /** A link fills a partition in so many arcs, and checks again after each. */
+    private static final int FILLED_ARCS = 8;
 
     /** @param mayDivide whether the arc is likely to have many keys at both sides */
     private record Difference(Arc arc, boolean mayDivide, boolean isEmptyThere) {}
@@ -93,9 +99,12 @@ final class MerkleDescent {
 
     private boolean beginLeaf() {
         if (suspects.isEmpty()
-                || filledLeaves == FILLED_LEAVES_MAX
+                || filledLeaves >= FILLED_LEAVES_MAX
                 || ports.clock().monotonic().isAfter(end)) {
             return false;
+        }
+        if (replicas.isOneWay() && beginEmptyLeaves()) {
+            return true;
         }
         int next = suspects.nextSetBit(place);
         place = next < 0 ? suspects.nextSetBit(0) : next;
@@ -103,6 +112,27 @@ final class MerkleDescent {
         filledLeaves += hasFullLeaves && leaves.isEmptyThere(place) ? 1 : 0;
         add(leaves, place, hasFullLeaves);
         return true;
+    }
+
+    /** Each owner begins at its own share of the partition, so that two send the same leaves only at the end. */
+    private boolean beginEmptyLeaves() {
+        int size = Math.max(1, leaves.parts() / FILLED_ARCS);
+        int groups = leaves.parts() / size;
+        int own = (int) (replicas.shareBefore() * groups);
+        for (int i = 0; i < groups; i++) {
+            int first = (own + i) % groups * size;
+            int end = first + size;
+            if (!suspects.get(first, end).isEmpty()
+                    && IntStream.range(first, end).allMatch(leaves::isEmptyThere)) {
+                suspects.clear(first, end);
+                filledLeaves += hasFullLeaves ? FILLED_LEAVES_MAX : 0;
+                Arc leaf = leaves.arc(first);
+                Arc all = new Arc(leaf.first(), leaf.bits() - Integer.numberOfTrailingZeros(size));
+                waiting.push(new Difference(all, false, true));
+                return true;
+            }
+        }
+        return false;
     }
 
     private void add(Sums sums, int part, boolean hasManyKeys) {

@@ -6,6 +6,8 @@ import dev.stator.node.message.Arc;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.version.LeafSum;
+import dev.stator.ring.DiskId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,6 +47,12 @@ final class LinkedReplicas implements ComparedReplicas {
     @Override
     public boolean isOneWay() {
         return true;
+    }
+
+    @Override
+    public double shareBefore() {
+        List<DiskId> owners = context.view().ring().placement(ownPartition()).readers();
+        return (double) Math.max(0, owners.indexOf(context.view().self())) / owners.size();
     }
 
     /** Many parts are compared at the same time. */

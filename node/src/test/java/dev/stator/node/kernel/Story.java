@@ -314,6 +314,7 @@ public final class Story {
         boolean keepsMetadataIntact; // of damaged records
         int recordReads;
         boolean scansFail;
+        boolean scansWait; // with what they have read, until the disk is released
         public int scannedEntries;
         long readMillis; // of each read of a record
         private int generation;
@@ -472,6 +473,7 @@ public final class Story {
         public void releaseDisk() {
             writesWait = false;
             readsWait = false;
+            scansWait = false;
             syncsWait = false;
             fsyncsWait = false;
             ready.addAll(waitingWrites);
@@ -638,7 +640,12 @@ public final class Story {
                 scannedEntries += page.entries().size();
                 List<Entry> entries = new ArrayList<>();
                 page.entries().forEach(entry -> entries.add(new Entry(entry.key(), lookupNow(table, entry.key()))));
-                then.accept(scansFail ? new Scan.Failed("told to") : new Scan.Page(entries, page.isLast()));
+                Scan scan = scansFail ? new Scan.Failed("told to") : new Scan.Page(entries, page.isLast());
+                if (scansWait) {
+                    waitingWrites.add(() -> then.accept(scan));
+                } else {
+                    then.accept(scan);
+                }
             });
         }
 

@@ -50,6 +50,48 @@ class BackgroundPaceTest {
     }
 
     @Test
+    void moveWorksHalfOfTheTimeWhileAllRequestsAreSlow() {
+        BackgroundPace pace = pace(50);
+        serve(pace, 1, 80 * MILLIS, 80 * MILLIS);
+        move(pace);
+
+        serve(pace, 10, 80 * MILLIS, 80 * MILLIS);
+
+        assertThat(bytes / 10).isBetween(49 * MIB, 51 * MIB);
+    }
+
+    @Test
+    void moveDoesNotPauseWhileRequestsAreFast() {
+        BackgroundPace pace = pace(50);
+        serve(pace, 1, 4 * MILLIS, 4 * MILLIS);
+        move(pace);
+
+        serve(pace, 10, 4 * MILLIS, 4 * MILLIS);
+
+        assertThat(bytes / 10).isBetween(99 * MIB, 101 * MIB);
+    }
+
+    @Test
+    void moveLeavesTheBudgetToOtherWork() {
+        BackgroundPace pace = pace(50);
+        serve(pace, 1, 80 * MILLIS, 80 * MILLIS);
+        pace.nextOfMove(1, 1L << 30, 0, () -> {});
+
+        pace.next(1, 1, () -> bytes++);
+        time.passMillis(1);
+
+        assertThat(bytes).isEqualTo(1);
+    }
+
+    /** Moves 1 MiB in each step of 10 ms. */
+    private void move(BackgroundPace pace) {
+        time.after(10, () -> {
+            bytes += MIB;
+            pace.nextOfMove(1, MIB, 10 * MILLIS, () -> move(pace));
+        });
+    }
+
+    @Test
     void limitEndsASecondAfterTheLastRequest() {
         BackgroundPace pace = pace(50);
         pace.served(MILLIS, time.monotonic().nanos());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Change;
 import dev.stator.node.port.NoTelemetry;
+import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.Actor;
@@ -243,6 +244,42 @@ class RecordsTest {
 
     private Records withLeaves() {
         return new Records(storage, Table.RECORDS, new NoTelemetry(), 1 << 20, new MerkleLeaves(storage, 1, 1));
+    }
+
+    @Test
+    void takerOfARunStartsFromAWriteThatWasPendingWhenTheScanBegan() {
+        takeAndWrite(FIRST);
+        records.takeRun(KEY, KEY, new Storage.PageLimit(8, 1 << 20), () -> records.take(KEY, reader("taker")));
+
+        storage.answerReads();
+
+        assertThat(seen).containsExactly("taker", FIRST);
+    }
+
+    @Test
+    void takerOfARunSeesNoRecordOfAPartitionThatWasDroppedDuringTheScan() {
+        takeAndWrite(FIRST);
+        storage.applyAll();
+        seen.clear();
+        records.takeRun(KEY, KEY, new Storage.PageLimit(8, 1 << 20), () -> records.take(KEY, reader("taker")));
+        records.dropPartition(0, 1, List.of(), Storage.Progress.UNWATCHED);
+
+        storage.answerReads();
+
+        assertThat(seen).containsExactly("taker", StoredRecord.ABSENT);
+    }
+
+    @Test
+    void spanIsNotEmptyWhileAWriteIsPending() {
+        records.isEmpty(Span.ALL, seen::add);
+        storage.answerReads();
+        records.isEmpty(Span.ALL, seen::add);
+        takeAndWrite(FIRST);
+        records.isEmpty(Span.ALL, seen::add);
+
+        storage.answerReads();
+
+        assertThat(seen).containsExactly(true, false, false);
     }
 
     private void takeAndWrite(StoredRecord next) {

@@ -3,6 +3,7 @@ package dev.stator.node.sim;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Request;
 import dev.stator.ring.Key;
@@ -18,12 +19,21 @@ class LargeLinkStoriesTest extends LinkStories {
 
     private final Cluster eu = store("eu", 1);
     private int arrived;
+    private int arrivedInRuns;
 
     @Test
     void ownersShareAFillAndThenSendOnlyWhatTheOtherStoreHasMissed() {
         IntStream.range(0, KEYS).forEach(i -> put(eu, key(i), VALUE));
-        Cluster us = store("us", 4);
+        Cluster us = regions.add("us", 3, QUORUM, 4, StoreSettings.ConflictResolution.SIBLINGS);
+        us.history().add(new Checker() {
+            @Override
+            public void onQueue(SimNode from, Message message) {
+                arrivedInRuns +=
+                        message instanceof Request.WriteRun run ? run.records().size() : 0;
+            }
+        });
         awaitInStep(us);
+        assertThat(arrivedInRuns).as("copies that were sent to owners in runs").isGreaterThan(KEYS);
         assertThat(IntStream.range(0, KEYS)).allMatch(i -> values(us, key(i)).equals(List.of(VALUE)));
         assertThat(regions.way(eu, us).valueBytes).isLessThan(2L * KEYS * VALUE.length());
 
@@ -31,7 +41,9 @@ class LargeLinkStoriesTest extends LinkStories {
         us.history().add(new Checker() {
             @Override
             public void onQueue(SimNode from, Message message) {
-                arrived += message instanceof Request.Write ? 1 : 0;
+                arrived += message instanceof Request.WriteRun run
+                        ? run.records().size()
+                        : message instanceof Request.Write ? 1 : 0;
             }
         });
         awaitInStep(us);

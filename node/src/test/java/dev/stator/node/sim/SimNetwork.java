@@ -5,6 +5,7 @@ import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
 import dev.stator.node.message.Message;
+import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.wire.WireTrip;
@@ -186,6 +187,11 @@ final class SimNetwork {
     private static Optional<KeyState> stateIn(Message message, Key key) {
         if (message instanceof Request.Write write && write.key().equals(key)) {
             return Optional.of(write.state());
+        } else if (message instanceof Request.WriteRun run) {
+            return run.records().stream()
+                    .filter(record -> record.key().equals(key))
+                    .map(Reply.KeyRecord::state)
+                    .findFirst();
         }
         return message instanceof Request.Hint hint && hint.key().equals(key)
                 ? Optional.of(hint.state())

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.change.DiskReport;
+import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,6 +86,13 @@ public final class NodeAdmin {
     /** Returns about how many bytes an owned partition takes on the node, by its report. */
     static OptionalLong replicaBytes(JsonNode status) {
         return count(status.path("partitionBytes"));
+    }
+
+    /** Returns how fast replicas are copied to the node, by its report. Older releases report no rate. */
+    public static TransferRate transferRate(JsonNode status) {
+        return new TransferRate(
+                status.path("transferBytesPerSecond").asLong(),
+                status.path("transferReplicasPerSecond").asDouble());
     }
 
     /** Returns the members of the ring that the node cannot reach, by its report. */

@@ -89,6 +89,7 @@ public final class PodNodes implements Nodes, AutoCloseable {
                     NodeAdmin.hintedBytes(status),
                     NodeAdmin.treePairsDue(status),
                     NodeAdmin.replicaBytes(status),
+                    NodeAdmin.transferRate(status),
                     NodeAdmin.quarantine(status),
                     NodeAdmin.unreachable(status),
                     NodeAdmin.diskReport(status),

@@ -190,7 +190,14 @@ public record KeyValueStoreStatus(
             Integer moves,
 
             @JsonPropertyDescription("bytes estimates how many bytes will move.") @Nullable
-            Long bytes) {}
+            Long bytes,
+
+            @JsonPropertyDescription("The nodes have received this many bytes of values a second in the last minute.")
+            @Nullable
+            Long bytesPerSecond,
+
+            @JsonPropertyDescription("secondsLeft estimates how long the remaining moves take at that rate.") @Nullable
+            Long secondsLeft) {}
 
     /** The current state of a pool. */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)

@@ -8,6 +8,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.DiskReport;
+import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -238,6 +239,7 @@ public final class FakeNodes implements Nodes {
                             OptionalLong.of(0),
                             OptionalLong.of(0),
                             OptionalLong.of(1_000),
+                            TransferRate.NONE,
                             disk.isQuarantined() ? Optional.of("its disk went back") : Optional.empty(),
                             Set.of(),
                             Optional.of(disk.report(hints)),

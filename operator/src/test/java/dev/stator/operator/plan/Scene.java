@@ -15,6 +15,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.DiskReport;
+import dev.stator.ring.change.TransferRate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -292,6 +293,7 @@ public final class Scene {
                     hintedBytes,
                     treePairsDue,
                     OptionalLong.of(1_000),
+                    TransferRate.NONE,
                     quarantine,
                     unreachable,
                     isOfFirstVersion ? Optional.empty() : Optional.of(moves),

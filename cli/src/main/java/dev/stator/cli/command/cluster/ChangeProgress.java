@@ -13,7 +13,6 @@ final class ChangeProgress {
     private static final int WIDTH = 110;
 
     private final Terminal terminal;
-    private long begunNanos = System.nanoTime(); // when most replicas were left
     private int leftMost;
     private String shown = "";
     private String reason = "";
@@ -24,10 +23,7 @@ final class ChangeProgress {
     }
 
     void show(ChangeState state) {
-        if (state.left() > leftMost) {
-            leftMost = state.left();
-            begunNanos = System.nanoTime();
-        }
+        leftMost = Math.max(leftMost, state.left());
         String waiting = state.phase() == ChangeState.Phase.BLOCKED ? "blocked: " + state.message() : state.message();
         if (state.phase() != ChangeState.Phase.DONE) {
             line(state.left() == 0 ? waiting : moved(state) + "; " + waiting, waiting);
@@ -41,14 +37,7 @@ final class ChangeProgress {
 
     private String moved(ChangeState state) {
         int moved = leftMost - state.left();
-        double seconds = (System.nanoTime() - begunNanos) / 1e9;
-        String estimate = moved == 0 ? "" : ", about " + duration(seconds / moved * state.left()) + " left";
-        return String.format(Locale.ROOT, "%,d of %,d replicas moved%s", moved, leftMost, estimate);
-    }
-
-    static String duration(double seconds) {
-        long whole = Math.max(1, Math.round(seconds));
-        return whole < 90 ? whole + " s" : whole < 5_400 ? (whole + 30) / 60 + " min" : (whole + 1_800) / 3_600 + " h";
+        return String.format(Locale.ROOT, "%,d of %,d replicas moved%s", moved, leftMost, state.describeRate());
     }
 
     private void line(String text, String why) {

@@ -4,11 +4,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.Table;
+import dev.stator.cli.local.ChangeState;
 import dev.stator.cli.local.ClusterFile;
+import dev.stator.cli.local.Failure;
+import dev.stator.cli.local.LocalCommands;
 import dev.stator.operator.plan.status.FullReplication;
+import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,12 +36,38 @@ public final class StatusCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         ClusterStatus status = ClusterStatus.read(ClusterFile.read(data.directory()));
+        Optional<ChangeState> move = move();
         if (isJson) {
-            terminal().out().println(new ObjectMapper().writeValueAsString(status.asMap()));
+            Map<String, Object> all = status.asMap();
+            move.ifPresent(state -> all.put("move", fields(state)));
+            terminal().out().println(new ObjectMapper().writeValueAsString(all));
         } else {
             print(status);
+            move.ifPresent(state -> terminal()
+                    .out()
+                    .printf(Locale.ROOT, "Moving %,d replicas%s.%n", state.left(), state.describeRate()));
         }
         return 0;
+    }
+
+    /** Returns the change of the ring while replicas are left to move. Only a running supervisor knows it. */
+    private Optional<ChangeState> move() {
+        try {
+            return Optional.of(LocalCommands.change(data.directory())).filter(state -> state.left() > 0);
+        } catch (Failure e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, Object> fields(ChangeState move) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("replicasLeft", move.left());
+        TransferRate rate = Objects.requireNonNullElse(move.rate(), TransferRate.NONE);
+        rate.secondsFor(move.left()).ifPresent(seconds -> {
+            fields.put("bytesPerSecond", rate.bytesPerSecond());
+            fields.put("secondsLeft", seconds);
+        });
+        return fields;
     }
 
     private void print(ClusterStatus status) {

@@ -3,6 +3,7 @@ package dev.stator.operator.plan.model;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.change.DiskReport;
+import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param hintedBytes the size of its hints for other nodes
  * @param treePairsDue the comparisons with other owners that it still has to make
  * @param replicaBytes about how many bytes a partition takes that it owns; nodes of the first version do not report it
+ * @param transferRate how fast replicas are copied to it
  * @param quarantine the reason why it serves nothing, if its disk went back in time (PROTOCOL rule 20)
  * @param unreachable the members that it cannot reach
  * @param diskReport its progress with changes of the ring; nodes of the first version do not report it
@@ -32,6 +34,7 @@ public record NodeReport(
         OptionalLong hintedBytes,
         OptionalLong treePairsDue,
         OptionalLong replicaBytes,
+        TransferRate transferRate,
         Optional<String> quarantine,
         Set<DiskId> unreachable,
         Optional<DiskReport> diskReport,

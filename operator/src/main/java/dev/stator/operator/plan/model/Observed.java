@@ -3,6 +3,7 @@ package dev.stator.operator.plan.model;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
+import dev.stator.ring.change.TransferRate;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -83,6 +84,11 @@ public record Observed(
         boolean isReported = reports.values().stream()
                 .anyMatch(report -> report.replicaBytes().isPresent());
         return isReported ? OptionalLong.of(Math.round(reported.getAverage())) : OptionalLong.empty();
+    }
+
+    /** Returns how fast replicas are copied to all nodes together. */
+    public TransferRate transferRate() {
+        return reports.values().stream().map(NodeReport::transferRate).reduce(TransferRate.NONE, TransferRate::plus);
     }
 
     /** The newest epoch that a node reports. */

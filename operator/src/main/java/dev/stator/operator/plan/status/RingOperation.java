@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param type as in {@code status.operation}: Scale, Rebalance or ReplaceDisk
  * @param phase what the change does or waits for now, as a word
  * @param node the node that the change is about, if it is one
- * @param moved the number of replicas that have arrived, or what has to happen first
+ * @param moved the number of replicas that have arrived with the rate and the time left, or what has to happen first
  * @param hold what the change waits for
  */
 record RingOperation(String type, String phase, @Nullable String node, String moved, Optional<Hold> hold) {
@@ -63,13 +63,14 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
                 lost.size() == 1 ? lost.get(0) : null,
                 all == 0 || isWaiting
                         ? hold.map(Hold::message).orElse("the ring changes")
-                        : (all - left) + " of " + all + " replicas moved",
+                        : (all - left) + " of " + all + " replicas moved"
+                                + seen.transferRate().describe(left),
                 hold));
     }
 
     private static int all(KeyValueStoreStatus.Operation before) {
         Matcher moved = MOVED.matcher(String.valueOf(before.progress()));
-        return moved.matches() ? Integer.parseInt(moved.group(1)) : 0;
+        return moved.lookingAt() ? Integer.parseInt(moved.group(1)) : 0;
     }
 
     private static String type(

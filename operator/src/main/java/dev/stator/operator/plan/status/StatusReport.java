@@ -155,10 +155,13 @@ public final class StatusReport {
         }
         int moves = progress.get().replicas().left();
         OptionalLong each = seen.replicaBytes();
+        OptionalLong seconds = seen.transferRate().secondsFor(moves);
         return new KeyValueStoreStatus.Plan(
                 progress.get().isUnapproved() ? plan.approval().plan() : null,
                 moves,
-                each.isPresent() ? (Long) (moves * each.getAsLong()) : null);
+                each.isPresent() ? (Long) (moves * each.getAsLong()) : null,
+                seconds.isPresent() ? (Long) seen.transferRate().bytesPerSecond() : null,
+                seconds.isPresent() ? (Long) seconds.getAsLong() : null);
     }
 
     private static KeyValueStoreStatus.@Nullable Operation operation(
