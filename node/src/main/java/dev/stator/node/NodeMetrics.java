@@ -117,7 +117,7 @@ final class NodeMetrics extends Collector {
         long rate = background.bytesPerSecond();
         all.add(new GaugeMetricFamily(
                 "stator_background_budget_bytes_per_second",
-                "The rate that repairs, moves, links, lists and the background pass share; infinite without clients.",
+                "The rate that repairs, links, lists and the background pass share; infinite without clients.",
                 rate == BackgroundBudget.UNLIMITED ? Double.POSITIVE_INFINITY : (double) rate));
         all.add(new GaugeMetricFamily(
                 "stator_index_built_ratio",

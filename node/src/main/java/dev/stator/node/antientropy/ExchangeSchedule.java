@@ -2,6 +2,7 @@ package dev.stator.node.antientropy;
 
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Placement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Chooses which partition is compared with which owner next. Pure.
  *
  * <ol>
- *   <li>Pairs that are due come first: those of an owner that is back in reach or of a new placement, and those whose
- *       exchange failed or did not finish.
+ *   <li>Pairs that are due come first: those of an owner that is back in reach or of a move that has ended, and those
+ *       whose exchange failed or did not finish.
  *   <li>Otherwise, and after each failed exchange, partitions take turns, each with one of its owners.
  * </ol>
  *
@@ -70,9 +71,11 @@ final class ExchangeSchedule {
             return;
         }
         for (int partition : owned) {
+            Placement placement = next.ring().placement(partition);
             boolean isNew = before == null
-                    || next.ring().placement(partition).version()
-                            != before.ring().placement(partition).version();
+                    || placement.move().isEmpty()
+                            && placement.version()
+                                    != before.ring().placement(partition).version();
             for (DiskId peer : peers(next, partition)) {
                 if (isNew || before == null || !before.isReachable(peer)) {
                     due.put(new Pair(partition, peer), changes);

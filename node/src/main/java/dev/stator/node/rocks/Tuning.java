@@ -17,6 +17,7 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
 
@@ -41,6 +42,8 @@ import org.rocksdb.WALRecoveryMode;
  *   <li><b>A lock-free block cache</b>, since all loops use it.
  *   <li><b>Four column families</b> ({@link Family}) under one log: filters and scans of records contain no hints or
  *       leaves.
+ *   <li><b>Tables of their own for each index</b> among the notes. A table with a few entries of both would overlap
+ *       most of the next level, and each compaction during a move would rewrite that level.
  *   <li><b>Records in blob files</b> ({@link BlobFiles}): compaction rewrites their keys alone.
  *   <li><b>Compression of the last level and of blobs</b>, which hold nine tenths of the data. Tables of other levels
  *       are soon rewritten. Leaves and notes are mostly hashes, which do not shrink.
@@ -105,6 +108,7 @@ final class Tuning implements AutoCloseable {
             case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));
             case NOTES ->
                 readByKey(leveled(family, own(new ColumnFamilyOptions())))
+                        .setSstPartitionerFactory(own(new SstPartitionerFixedPrefixFactory(1)))
                         .setBottommostCompressionType(CompressionType.NO_COMPRESSION);
             case LEAVES -> leveled(family, own(new ColumnFamilyOptions())).setTableFormatConfig(tables());
         };
