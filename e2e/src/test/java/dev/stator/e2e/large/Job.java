@@ -20,7 +20,8 @@ enum Job {
     LATENCY,
     IMPORT,
     BATCH,
-    BACKUP;
+    BACKUP,
+    RESTORE;
 
     static Job named(String word) {
         return Stream.of(values())
@@ -61,6 +62,7 @@ enum Job {
             case IMPORT -> ImportJob.run(run);
             case BATCH -> BatchJob.run(run);
             case BACKUP -> BackupJob.run(run);
+            case RESTORE -> RestoreJob.run(run);
         }
     }
 }

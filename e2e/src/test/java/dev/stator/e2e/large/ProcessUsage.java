@@ -10,7 +10,7 @@ public record ProcessUsage(
         double cpuSeconds, long readBytes, long writtenBytes, long residentBytes, long residentBytesMax) {
     static final ProcessUsage NONE = new ProcessUsage(0, 0, 0, 0, 0);
 
-    private static final double TICKS_PER_SECOND = 100;
+    static final double TICKS_PER_SECOND = 100;
 
     /** Returns empty if the process has ended. */
     public static Optional<ProcessUsage> of(long pid) {
