@@ -81,8 +81,19 @@ record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWr
         return decoded(BatchField.VALUE, value);
     }
 
-    /** Also reads the alphabet for URLs, and the lines that base64(1) prints. */
+    /**
+     * Also reads the alphabet for URLs, and the lines that base64(1) prints. To search every value for these would
+     * take longer than to decode it, so the usual form is tried first.
+     */
     private static byte[] decoded(BatchField field, String text) throws Refused {
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException notUsual) {
+            return decodedLeniently(field, text);
+        }
+    }
+
+    private static byte[] decodedLeniently(BatchField field, String text) throws Refused {
         String plain =
                 text.replace("\r\n", "").replace("\n", "").replace('-', '+').replace('_', '/');
         try {
