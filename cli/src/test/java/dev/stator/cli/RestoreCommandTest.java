@@ -106,6 +106,19 @@ class RestoreCommandTest {
     }
 
     @Test
+    void longLinesOfSeveralPartsAreAllRestored() {
+        for (int i = 0; i < 4; i++) {
+            scene.keys.with("key/" + i, Integer.toString(i).repeat(1_500_000));
+        }
+        scene.backup();
+        MemoryKeys store = scene.emptyStore();
+
+        assertThat(scene.restore().out()).endsWith("20 keys written\n");
+
+        assertThat(store.values()).isEqualTo(scene.keys.values());
+    }
+
+    @Test
     void newerValueStaysUnlessItIsReplaced() {
         scene.backup();
         MemoryKeys other = scene.emptyStore();

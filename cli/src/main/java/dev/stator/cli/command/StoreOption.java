@@ -1,5 +1,6 @@
 package dev.stator.cli.command;
 
+import dev.stator.cli.data.Clients;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -29,6 +31,8 @@ public final class StoreOption {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final int PATIENCE_TIMEOUTS = 9;
+
+    private static final Duration BETWEEN_WARNINGS = Duration.ofSeconds(30);
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
@@ -65,6 +69,25 @@ public final class StoreOption {
     /** Opens a client for work on many keys, which waits through outages and rate limits. The caller closes it. */
     public StatorClient patientClient() throws Failure, UsageException {
         return open(patient(config()));
+    }
+
+    /** Opens several such clients, which the caller closes. They meet the same outages, so only one of them warns. */
+    public Clients patientClients(int count) throws Failure, UsageException {
+        ClientConfig config = config();
+        Patience patience = patient(config).patience();
+        AtomicLong quietUntil = new AtomicLong(System.nanoTime());
+        ClientConfig shared = config.withPatience(new Patience(patience.limit(), line -> {
+            long now = System.nanoTime();
+            long until = quietUntil.get();
+            if (now - until >= 0 && quietUntil.compareAndSet(until, now + BETWEEN_WARNINGS.toNanos())) {
+                patience.warn().accept(line);
+            }
+        }));
+        List<StatorClient> clients = new ArrayList<>();
+        while (clients.size() < count) {
+            clients.add(open(shared)); // only the first can fail, since all have the same certificates
+        }
+        return new Clients(clients);
     }
 
     public ClientConfig patient(ClientConfig config) {

@@ -6,20 +6,32 @@ import dev.stator.ring.Key;
 import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Writes the keys of a file to a store, many at a time. It gets each key, and leaves it to a {@link KeyImport}. */
+/**
+ * Writes the keys of a file to a store, many at a time. It gets each key, and leaves it to a {@link KeyImport}.
+ *
+ * <p>A put with a condition does not replace the get, even in an empty store. The write id needs the context of the
+ * get. A fixed id would repeat the write of an earlier import, which an owner that has missed a later delete
+ * acknowledges without a new version. A random id would leave equal siblings when an import continues after a failure.
+ */
 public final class Import {
     /** The answer to a batch is held twice while it is taken apart, so a larger key is read by itself. */
     private static final int BATCHED_BYTES_MAX = 1 << 20;
 
-    private final StatorClient client;
-    private final BatchingClient batches;
+    /** A thread hands on the keys that it has read when they have this size. */
+    private static final int GATHERED_BYTES_MAX = 512 << 10;
+
+    private final Clients clients;
     private final boolean replaces;
     private final BooleanSupplier keepsSiblings;
     private final ProgressLine progress;
+    private final ClientCount clientCount;
     private final Batch batch = new Batch();
     private final SeenKeys seen = new SeenKeys();
 
@@ -29,11 +41,16 @@ public final class Import {
      * @param progress gets a line to show, now and then
      */
     public Import(StatorClient client, boolean replaces, BooleanSupplier keepsSiblings, Consumer<String> progress) {
-        this.client = client;
-        this.batches = client.batching();
+        this(new Clients(List.of(client)), replaces, keepsSiblings, progress);
+    }
+
+    /** Uses as many of the clients as the store keeps busy. */
+    public Import(Clients clients, boolean replaces, BooleanSupplier keepsSiblings, Consumer<String> progress) {
+        this.clients = clients;
         this.replaces = replaces;
         this.keepsSiblings = keepsSiblings;
         this.progress = new ProgressLine(progress);
+        this.clientCount = new ClientCount(clients.count(), System.nanoTime());
     }
 
     /** @throws IOException if the rest of the file cannot be read. {@link #end} still reports what was done */
@@ -47,19 +64,37 @@ public final class Import {
     }
 
     /**
-     * Begins to write the next keys of an export, which has no key twice.
+     * Begins to write the next keys of an export, which has no key twice. Several threads may do so, each with its own
+     * file.
      *
      * @return whether more keys may follow
      */
     public boolean add(ExportFile file, int keysMax) throws IOException, InterruptedException {
-        for (int i = 0; i < keysMax && !file.isEnd(); i++) {
-            batch.awaitRoom();
-            Optional<Line.Entry> entry = file.next();
-            if (entry.isPresent()) {
-                add(PrintableText.quoted(KeyNames.of(entry.get().key())), entry.get());
+        StatorClient client = clients.next(batch.clients());
+        List<Batch.Work> gathered = new ArrayList<>();
+        long bytes = 0;
+        batch.awaitRoom();
+        try {
+            for (int i = 0; i < keysMax && bytes < GATHERED_BYTES_MAX && !file.isEnd(); i++) {
+                Optional<Line.Entry> entry = file.next();
+                if (entry.isPresent()) {
+                    Key key = entry.get().key();
+                    gathered.add(work(client, () -> PrintableText.quoted(KeyNames.of(key)), entry.get()));
+                    bytes += entry.get().bytes();
+                }
             }
+        } catch (IOException e) {
+            batch.addAll(gathered); // the keys before a damaged line are whole
+            throw e;
         }
+        batch.addAll(gathered);
+        batch.shareAmong(clientCount.after(gathered.size(), bytes, System.nanoTime()));
         return !file.isEnd();
+    }
+
+    /** Waits until no very large key is under way. */
+    public void awaitRoom() throws InterruptedException {
+        batch.awaitRoom();
     }
 
     /** Returns whether the store has failed, so that further keys would fail too. */
@@ -85,18 +120,18 @@ public final class Import {
                                 + " already");
                 return;
             }
-            add(place, entry);
+            batch.addAll(List.of(work(clients.first(), () -> place, entry)));
         }
     }
 
-    private void add(String place, Line.Entry entry) throws InterruptedException {
-        long bytes = entry.versions().stream()
-                .mapToLong(version -> version.value().length)
-                .sum();
-        KeyImport work =
+    private Batch.Work work(StatorClient client, Supplier<String> place, Line.Entry entry) {
+        BatchingClient batches = client.batching();
+        long bytes = entry.bytes();
+        KeyImport key =
                 new KeyImport(batches, entry, replaces, entry.versions().size() == 1 || keepsSiblings.getAsBoolean());
-        batch.add(place, bytes, () -> (bytes > BATCHED_BYTES_MAX ? client.get(entry.key()) : batches.get(entry.key()))
-                .thenCompose(work::after));
+        return new Batch.Work(
+                place, bytes, () -> (bytes > BATCHED_BYTES_MAX ? client.get(entry.key()) : batches.get(entry.key()))
+                        .thenCompose(key::after));
     }
 
     /**

@@ -12,6 +12,15 @@ sealed interface Line {
         public Entry {
             versions = List.copyOf(versions);
         }
+
+        /** Returns the size of all values. */
+        long bytes() {
+            long bytes = 0;
+            for (Version version : versions) {
+                bytes += version.value().length;
+            }
+            return bytes;
+        }
     }
 
     /** @param reason may quote the file: {@link PrintableText} makes it printable */

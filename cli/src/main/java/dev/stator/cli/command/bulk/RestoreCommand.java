@@ -14,6 +14,7 @@ import dev.stator.cli.command.UsageException;
 import dev.stator.cli.command.WarningOnSignal;
 import dev.stator.cli.command.key.Keys;
 import dev.stator.cli.data.BatchReport;
+import dev.stator.cli.data.Clients;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
@@ -121,8 +122,9 @@ public final class RestoreCommand extends Subcommand {
                 verify(Restore.of(destination, choice, order, messages), messages);
                 return 0;
             }
-            try (StatorClient client = store.patientClient()) {
-                Target target = Target.of(client);
+            int count = Clients.countFor(Runtime.getRuntime().availableProcessors());
+            try (Clients clients = store.patientClients(count)) {
+                Target target = Target.of(clients.first());
                 Restore restore =
                         Restore.of(destination, new BackupChoice(named, limit, Optional.of(target)), order, messages);
                 String command = commandFor(restore, destination);
@@ -130,7 +132,7 @@ public final class RestoreCommand extends Subcommand {
                 messages.say(REPEATS + command);
                 try (WarningOnSignal signal = new WarningOnSignal(terminal())) {
                     signal.set(REPEATS + command);
-                    write(restore, client, target, messages);
+                    write(restore, clients, target, messages);
                 } catch (IOException | Failure e) {
                     terminal().endProgress();
                     throw new Failure(e.getMessage() + "; " + REPEATS + command, e);
@@ -195,15 +197,15 @@ public final class RestoreCommand extends Subcommand {
         return repeated(own.commandLine().getParseResult(), first, Set.of("--from", "--name", "--before"));
     }
 
-    private void write(Restore restore, StatorClient client, Target target, JobMessages messages)
+    private void write(Restore restore, Clients clients, Target target, JobMessages messages)
             throws IOException, InterruptedException, ExecutionException, Failure {
         if (ignoresLinks) {
             target.linksNotInStep().forEach(link -> messages.warn(link + ", so its deletes may undo the restore"));
         } else {
-            LinkCheck.awaitInStep(target, () -> afterASecond(client), messages);
+            LinkCheck.awaitInStep(target, () -> afterASecond(clients.first()), messages);
         }
-        client.ringKnown().get();
-        Import work = new Import(client, replaces, target::keepsSiblings, line -> {});
+        clients.awaitRing();
+        Import work = new Import(clients, replaces, target::keepsSiblings, line -> {});
         BatchReport report;
         try {
             restore.writeTo(work, target);
