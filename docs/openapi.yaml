@@ -182,6 +182,8 @@ paths:
         - $ref: '#/components/parameters/Values'
         - $ref: '#/components/parameters/Segment'
         - $ref: '#/components/parameters/AllReplicas'
+        - $ref: '#/components/parameters/Sums'
+        - $ref: '#/components/parameters/ValuesSince'
         - $ref: '#/components/parameters/KeyInsteadOfList'
         - $ref: '#/components/parameters/Version'
         - $ref: '#/components/parameters/IfMatch'
@@ -217,6 +219,8 @@ paths:
         - $ref: '#/components/parameters/Values'
         - $ref: '#/components/parameters/Segment'
         - $ref: '#/components/parameters/AllReplicas'
+        - $ref: '#/components/parameters/Sums'
+        - $ref: '#/components/parameters/ValuesSince'
         - $ref: '#/components/parameters/KeyInsteadOfList'
         - $ref: '#/components/parameters/Version'
         - $ref: '#/components/parameters/IfMatch'
@@ -611,6 +615,18 @@ components:
       in: query
       description: With `true` the list asks all reachable replicas of a key. It still needs responses from only R.
       schema: {type: boolean}
+    Sums:
+      name: sums
+      in: query
+      description: With `true` each line of the list begins with a `sum`.
+      schema: {type: boolean}
+    ValuesSince:
+      name: valuesSince
+      in: query
+      description: |
+        The list may leave out all but `sum` and the key of a key that does not seem changed since this time. It needs
+        `values=true` and `sums=true`.
+      schema: {type: string, format: date-time}
     Owners:
       name: owners
       in: query
@@ -1255,6 +1271,7 @@ components:
       description: A line of a list describes a key, or it is the last line and has only `after`.
       additionalProperties: true
       properties:
+        sum: {type: string, description: The line has this hash of the key's versions with `sums=true`.}
         key: {type: string, description: The line has the key as text if the key is UTF-8.}
         keyBase64: {type: string, format: byte, description: The line has the key in base64 if the key is not UTF-8.}
         size: {type: integer, format: int64, description: The versions have this many bytes together.}

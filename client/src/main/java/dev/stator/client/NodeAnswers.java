@@ -57,7 +57,7 @@ final class NodeAnswers {
             return objectFlaw(answer, "partition", "owners");
         }
         return switch (resource) {
-            case "/v1/keys" -> pageFlaw(answer, hasParameter(path, "values=true"));
+            case "/v1/keys" -> pageFlaw(answer, hasParameter(path, "values=true"), hasParameter(path, "valuesSince="));
             case "/v1/store" -> objectFlaw(answer, "name", "clusterId", "settings");
             case "/v1/ring" -> objectFlaw(answer, "members");
             default -> unless(hasHeaderOfANode(answer));
@@ -82,7 +82,7 @@ final class NodeAnswers {
     }
 
     /** An empty page ends a list, so it needs a further sign: nodes without {@code Stator-Time} send "no-cache". */
-    private static Optional<String> pageFlaw(Answer answer, boolean hasValues) {
+    private static Optional<String> pageFlaw(Answer answer, boolean hasValues, boolean hasBareSums) {
         byte[] body = answer.body();
         if (answer.status() != 200
                 || !answer.header("content-type").toLowerCase(Locale.ROOT).startsWith("application/x-ndjson")
@@ -101,8 +101,8 @@ final class NodeAnswers {
             if (body[end] == '\n') {
                 Set<String> fields = fields(body, begin, end - begin);
                 boolean isKey = (fields.contains("key") || fields.contains("keyBase64"))
-                        && fields.contains("size")
-                        && (!hasValues || fields.contains("versions"));
+                        && (hasBareSums && fields.contains("sum")
+                                || fields.contains("size") && (!hasValues || fields.contains("versions")));
                 if (!isKey && !(end == body.length - 1 && fields.contains("after"))) {
                     return Optional.of(NO_NODE + " with lines that are not keys");
                 }

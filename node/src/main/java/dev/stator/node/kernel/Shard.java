@@ -184,7 +184,8 @@ public final class Shard {
                 calls,
                 new MovingRecords(settings.partitions(), records, leaves, replica, antiEntropy, calls),
                 replica::resume);
-        this.listing = new Listing(ports, calls, fullOwners, settings.partitions(), settings.readQuorum());
+        this.listing =
+                new Listing(ports, calls, fullOwners, antiEntropy::serve, settings.partitions(), settings.readQuorum());
         this.links = new Links(
                 new Links.Settings(
                         settings.clusterId(),

@@ -141,7 +141,7 @@ final class KeyServer {
             Storage.PageLimit limit = request.prefix().isPresent()
                     ? SCAN
                     : new Storage.PageLimit(Math.min(SCAN.entriesMax(), answer.recordsMissing()), SCAN.bytesMax());
-            Storage.Wanted wanted = new Storage.Wanted(request.prefix(), request.withValues());
+            Storage.Wanted wanted = new Storage.Wanted(request.prefix(), request.withValues(), request.valuesSince());
             storage.scanRecords(span, wanted, answer.reached(), limit, scanned);
         }
     }

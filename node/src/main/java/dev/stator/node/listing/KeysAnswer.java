@@ -79,13 +79,12 @@ final class KeysAnswer {
             return false;
         }
         KeyState state = found.record().state();
-        if (request.withValues() && !state.isIntact()) {
+        boolean withValues = request.withValues() && state.seemsChangedSince(request.valuesSince());
+        if (withValues && !state.isIntact()) {
             return false;
         }
         KeyState shown = new KeyState(
-                state.known(),
-                request.withValues() ? state.live() : state.withoutBytes().live(),
-                List.of());
+                state.known(), withValues ? state.live() : state.withoutBytes().live(), List.of());
         long more = RECORD_BYTES + entry.key().bytes().length + shown.valueBytes();
         if (records.size() == request.recordsMax() || !records.isEmpty() && bytes + more > BYTES_MAX) {
             return false;

@@ -4,6 +4,7 @@ import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.WriteOutcome;
@@ -12,6 +13,7 @@ import dev.stator.node.port.Ports;
 import dev.stator.node.view.ClusterView;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,15 +35,22 @@ public final class Listing {
     private @Nullable ClusterView view;
 
     /**
+     * @param ownLeaves answers a question for the Merkle leaves of this node
      * @param partitions of the store
      * @param readQuorum R
      */
-    public Listing(Ports ports, Calls calls, FullOwners fullOwners, int partitions, int readQuorum) {
+    public Listing(
+            Ports ports,
+            Calls calls,
+            FullOwners fullOwners,
+            BiConsumer<MerkleRequest, Consumer<Reply>> ownLeaves,
+            int partitions,
+            int readQuorum) {
         this.ports = ports;
         this.partitions = partitions;
         this.readQuorum = readQuorum;
         this.server = new KeyServer(ports.storage(), ports.clock(), ports.pace());
-        this.context = new StretchOperation.ListingContext(ports, calls, server, fullOwners, readQuorum);
+        this.context = new StretchOperation.ListingContext(ports, calls, server, fullOwners, ownLeaves, readQuorum);
     }
 
     public void viewChanged(ClusterView next) {

@@ -23,12 +23,15 @@ import java.util.function.Consumer;
  *       twice that time while it is empty. The next page begins behind the last key that was looked up.
  *   <li>If a stretch is unknown, the page ends before it. If it would be the first one, it is asked for again until the
  *       deadline, perhaps under a newer ring.
+ *   <li>A list of recent values compares leaves, which takes a stretch for each partition. After a partition of few
+ *       keys the page does without that.
  * </ol>
  */
 final class PageOperation {
     static final int BYTES_MAX = 1 << 20;
     private static final long PAGE_MILLIS = 500;
     private static final long AGAIN_MILLIS = 200;
+    private static final int COMPARED_KEYS_MIN = 32;
 
     private final Ports ports;
     private final int partitions;
@@ -46,6 +49,7 @@ final class PageOperation {
     private Optional<String> incomplete = Optional.empty();
     private long bytes;
     private long heldBytes;
+    private boolean comparesLeaves;
     private boolean isEnded;
 
     PageOperation(
@@ -60,6 +64,7 @@ final class PageOperation {
         this.endPartition = query.segment().endPartition(partitions);
         this.query = query;
         this.place = query.from();
+        this.comparesLeaves = query.valuesSince() > 0 && query.prefix().isEmpty();
         this.shards = shards;
         this.then = then;
         Clock.Ticks now = ports.clock().monotonic();
@@ -85,7 +90,14 @@ final class PageOperation {
         }
         int wanted = Math.min(query.limit() - keys.size(), Reply.Page.RECORDS_MAX);
         Stretch.Question question = new Stretch.Question(
-                place, endPartition, query.prefix(), wanted, query.withValues(), query.asksAllOwners());
+                place,
+                endPartition,
+                query.prefix(),
+                wanted,
+                query.withValues(),
+                query.valuesSince(),
+                query.asksAllOwners(),
+                comparesLeaves);
         shards.ask(question, stretch -> {
             if (isEnded) {
                 return;
@@ -105,6 +117,8 @@ final class PageOperation {
 
     private void addOrEnd(Stretch.Known stretch) {
         incomplete = incomplete.or(stretch::incomplete);
+        boolean isWholePartition = place.after().isEmpty() && stretch.upTo().isEmpty();
+        comparesLeaves &= !isWholePartition || stretch.keys().size() >= COMPARED_KEYS_MIN;
         boolean isAdded = add(stretch);
         if (!isAdded
                 || place.partition() == endPartition
@@ -118,15 +132,18 @@ final class PageOperation {
 
     /** False if the page is full before the end of the stretch. */
     private boolean add(Stretch.Known stretch) {
+        int before = keys.size();
         for (Reply.KeyRecord key : stretch.keys()) {
             long more = key.key().bytes().length + key.state().valueBytes();
             boolean isFull = keys.size() == query.limit() || !keys.isEmpty() && bytes + more > BYTES_MAX;
             if (isFull || !hold(key.state().valueBytes())) {
+                place = keys.size() == before
+                        ? place
+                        : behind(keys.get(keys.size() - 1).key());
                 return false;
             }
             bytes += more;
             keys.add(key);
-            place = behind(key.key());
         }
         place = stretch.upTo().map(this::behind).orElse(new KeysQuery.Place(stretch.end(), Optional.empty()));
         return true;

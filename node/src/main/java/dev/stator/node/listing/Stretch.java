@@ -18,6 +18,8 @@ public sealed interface Stretch {
      *
      * @param end the partition before which the stretch ends at the latest
      * @param recordsMax limits the records of each owner
+     * @param valuesSince as in {@link KeysQuery}
+     * @param comparesLeaves whether one owner scans for all where their Merkle leaves are equal
      */
     record Question(
             KeysQuery.Place from,
@@ -25,7 +27,9 @@ public sealed interface Stretch {
             Optional<Key> prefix,
             int recordsMax,
             boolean withValues,
-            boolean asksAllOwners) {}
+            long valuesSince,
+            boolean asksAllOwners,
+            boolean comparesLeaves) {}
 
     /**
      * @param keys those that have a value, in the order of positions and keys

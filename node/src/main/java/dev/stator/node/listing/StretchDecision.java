@@ -60,6 +60,17 @@ final class StretchDecision {
         all.addAll(hints);
         Optional<Key> upTo =
                 all.stream().flatMap(answer -> answer.upTo().stream()).min(Storage.SCAN_ORDER);
+        List<Reply.KeyRecord> keys = new ArrayList<>();
+        for (Reply.KeyRecord record : all.size() == 1 ? all.get(0).records() : merged(all, upTo)) {
+            KeyState seen = record.state().at(now);
+            if (!seen.values().isEmpty()) {
+                keys.add(new Reply.KeyRecord(record.key(), seen));
+            }
+        }
+        return new Stretch.Known(keys, upTo, end, Optional.empty());
+    }
+
+    private static List<Reply.KeyRecord> merged(List<Reply.Keys> all, Optional<Key> upTo) {
         Map<Key, KeyState> merged = new TreeMap<>(Storage.SCAN_ORDER);
         for (Reply.Keys answer : all) {
             for (Reply.KeyRecord record : answer.records()) {
@@ -69,14 +80,9 @@ final class StretchDecision {
                 merged.merge(record.key(), record.state(), StretchDecision::merged);
             }
         }
-        List<Reply.KeyRecord> keys = new ArrayList<>();
-        merged.forEach((key, state) -> {
-            KeyState seen = state.at(now);
-            if (!seen.values().isEmpty()) {
-                keys.add(new Reply.KeyRecord(key, seen));
-            }
-        });
-        return new Stretch.Known(keys, upTo, end, Optional.empty());
+        List<Reply.KeyRecord> records = new ArrayList<>(merged.size());
+        merged.forEach((key, state) -> records.add(new Reply.KeyRecord(key, state)));
+        return records;
     }
 
     /** If two owners disagree about one version, the first one's state is listed: other keys are not affected. */

@@ -4,6 +4,7 @@ import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,10 +40,18 @@ import org.jspecify.annotations.Nullable;
  *   <li>A question for all owners goes to each reachable one at once, and waits until each has answered or failed.
  *   <li>If values are wanted, the first owner sends them, and the others send what they know without bytes. If a
  *       version then lacks its bytes, all are asked again for values.
+ *   <li>If the question compares leaves, the stretch is one partition, and all reachable owners, at least R, send its
+ *       leaves first. Then one owner is asked, and the others only if their leaves differ within its answer.
  * </ol>
  */
 final class StretchOperation {
-    record ListingContext(Ports ports, Calls calls, KeyServer server, FullOwners fullOwners, int readQuorum) {}
+    record ListingContext(
+            Ports ports,
+            Calls calls,
+            KeyServer server,
+            FullOwners fullOwners,
+            BiConsumer<MerkleRequest, Consumer<Reply>> ownLeaves,
+            int readQuorum) {}
 
     private static final long HEDGE_MILLIS = 500;
     private static final int PARTITIONS_MAX = 4096;
@@ -57,6 +67,7 @@ final class StretchOperation {
     private List<DiskId> notAsked = List.of();
     private final Set<DiskId> ended = new HashSet<>(); // the owners that have answered or failed
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
+    private Optional<LeafAgreement> agreement = Optional.empty(); // while only the first owner is asked
     private boolean wantsAllValues;
     private boolean isAnyOlder;
     private int unanswered;
@@ -68,7 +79,9 @@ final class StretchOperation {
         this.view = view;
         this.placement = view.ring().placement(question.from().partition());
         int first = question.from().partition();
-        this.end = endOfStretch(view.ring(), first, context.fullOwners().mayAnyBeBehind() ? first + 1 : question.end());
+        boolean isOnePartition =
+                question.comparesLeaves() || context.fullOwners().mayAnyBeBehind();
+        this.end = endOfStretch(view.ring(), first, isOnePartition ? first + 1 : question.end());
         this.question = question;
         this.then = then;
         this.decision = new StretchDecision(context.readQuorum(), end);
@@ -93,10 +106,35 @@ final class StretchOperation {
                         question.from().partition(),
                         KeysRequest.WAIT_MILLIS,
                         id -> request(id, question.withValues()).forHints(),
-                        this::askOwners);
+                        this::compareLeaves);
     }
 
-    private void askOwners(HintAnswers found) {
+    private void compareLeaves(HintAnswers found) {
+        List<DiskId> owners = ownersByReach();
+        List<DiskId> compared = owners.stream().filter(view::isReachable).toList();
+        if (question.comparesLeaves()
+                && !wantsAllValues
+                && found.equals(HintAnswers.NOT_NEEDED)
+                && compared.size() >= context.readQuorum()
+                && compared.contains(owners.get(0))) {
+            new LeafComparison(context, view, compared, agreed -> askOwners(found, owners, agreed))
+                    .start(question.from().partition());
+        } else {
+            askOwners(found, owners, Optional.empty());
+        }
+    }
+
+    private List<DiskId> ownersByReach() {
+        List<DiskId> owners = new ArrayList<>();
+        if (placement.readers().contains(view.self())) {
+            owners.add(view.self());
+        }
+        owners.addAll(view.othersByReach(placement.readers(), context.ports().network()::roundTripMillis));
+        return owners;
+    }
+
+    private void askOwners(HintAnswers found, List<DiskId> owners, Optional<LeafAgreement> agreed) {
+        agreement = agreed;
         round++;
         unanswered = 0;
         ended.clear();
@@ -107,14 +145,17 @@ final class StretchOperation {
                 decision.addHints(keys);
             }
         }
-        notAsked = new ArrayList<>();
-        if (placement.readers().contains(view.self())) {
-            notAsked.add(view.self());
-        }
-        notAsked.addAll(view.othersByReach(placement.readers(), context.ports().network()::roundTripMillis));
-        hedge = context.ports().timers().after(HEDGE_MILLIS, () -> ask(notAsked.size()));
+        notAsked = new ArrayList<>(owners);
+        hedge = context.ports().timers().after(HEDGE_MILLIS, () -> {
+            agreement = Optional.empty();
+            ask(notAsked.size());
+        });
+        ask(agreement.isPresent() ? 1 : ownersWanted());
+    }
+
+    private int ownersWanted() {
         boolean asksAll = question.asksAllOwners() || !hints.isComplete();
-        ask(asksAll ? Math.max(context.readQuorum(), reachableOwners()) : context.readQuorum());
+        return asksAll ? Math.max(context.readQuorum(), reachableOwners()) : context.readQuorum();
     }
 
     private int reachableOwners() {
@@ -124,21 +165,25 @@ final class StretchOperation {
     private void ask(int count) {
         for (int i = 0; i < count && !notAsked.isEmpty(); i++) {
             boolean withValues = question.withValues() && (wantsAllValues || unanswered + decision.answers() == 0);
-            ask(notAsked.remove(0), withValues);
+            ask(notAsked.remove(0), withValues, withValues ? question.valuesSince() : 0);
         }
     }
 
-    private void ask(DiskId owner, boolean withValues) {
+    private void ask(DiskId owner, boolean withValues, long valuesSince) {
         int mine = round;
         unanswered++;
         RequestId id = context.calls().open(owner, KeysRequest.WAIT_MILLIS, reply -> {
             if (mine == round) {
                 unanswered--;
-                ended.add(owner);
-                replied(owner, reply);
+                if (valuesSince > 0 && isOfOlderRelease(reply)) {
+                    ask(owner, true, 0);
+                } else {
+                    ended.add(owner);
+                    replied(owner, reply);
+                }
             }
         });
-        KeysRequest request = request(id, withValues);
+        KeysRequest request = withValues ? request(id, true).withValuesSince(valuesSince) : request(id, false);
         if (owner.equals(view.self())) {
             context.server().serve(request, reply -> context.calls().reply(owner, reply));
         } else {
@@ -159,16 +204,22 @@ final class StretchOperation {
     }
 
     private void replied(DiskId owner, Optional<Reply> reply) {
+        int more = agreement.isPresent() ? ownersWanted() - 1 : 0;
         if (reply.orElse(null) instanceof Reply.Keys keys) {
             decision.add(owner, keys);
-        } else {
-            isAnyOlder |= reply.orElse(null) instanceof Reply.Refused refused
-                    && refused.reason() == Reply.Reason.UNKNOWN_REQUEST;
-            int mine = round;
-            ask(1);
-            if (mine != round) {
-                return; // the operation has ended in that call
+            if (agreement.isPresent() && agreement.get().covers(question.from().after(), keys.upTo())) {
+                end(decision.merged(context.ports().clock().wall().millis()));
+                return;
             }
+        } else {
+            isAnyOlder |= isOfOlderRelease(reply);
+            more++;
+        }
+        agreement = Optional.empty();
+        int mine = round;
+        ask(more);
+        if (mine != round) {
+            return; // the operation has ended in that call
         }
         boolean isConclusive = hints.isConclusiveWith(decision.owners());
         if (decision.isEnough() && !((question.asksAllOwners() || !isConclusive) && isAnyReachableOwnerAwaited())) {
@@ -190,8 +241,14 @@ final class StretchOperation {
         return placement.readers().stream().anyMatch(owner -> view.isReachable(owner) && !ended.contains(owner));
     }
 
-    private static boolean isWhole(Stretch.Known merged) {
-        return merged.keys().stream().allMatch(key -> key.state().isWhole());
+    private static boolean isOfOlderRelease(Optional<Reply> reply) {
+        return reply.orElse(null) instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST;
+    }
+
+    private boolean isWhole(Stretch.Known merged) {
+        return merged.keys().stream()
+                .map(Reply.KeyRecord::state)
+                .allMatch(state -> state.isWhole() || !state.seemsChangedSince(question.valuesSince()));
     }
 
     private String whyIncomplete() {

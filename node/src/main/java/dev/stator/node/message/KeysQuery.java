@@ -12,13 +12,27 @@ import java.util.Optional;
  * @param withValues whether the keys come with the bytes of their values
  * @param segment the range of the ring in which the list ends
  * @param asksAllOwners whether all reachable owners are asked, and not only R
+ * @param valuesSince if not 0, only keys that seem changed since this time need the bytes of their values, and even
+ *     those may lack them
  */
 public record KeysQuery(
-        Optional<Key> prefix, Place from, int limit, boolean withValues, Segment segment, boolean asksAllOwners) {
+        Optional<Key> prefix,
+        Place from,
+        int limit,
+        boolean withValues,
+        Segment segment,
+        boolean asksAllOwners,
+        long valuesSince) {
     public KeysQuery {
         if (limit < 1) {
             throw new IllegalArgumentException("a page of up to " + limit + " keys");
         }
+    }
+
+    /** Asks for all values or for none. */
+    public KeysQuery(
+            Optional<Key> prefix, Place from, int limit, boolean withValues, Segment segment, boolean asksAllOwners) {
+        this(prefix, from, limit, withValues, segment, asksAllOwners, 0);
     }
 
     /** Asks R owners, up to the end of the ring. */

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param prefix of the wanted keys; empty for all keys
  * @param recordsMax how many records the answer may have
  * @param withValues whether the records have the bytes of their values
+ * @param valuesSince if not 0, only records that seem changed since this time have those bytes
  * @param isForHints whether a fallback is asked for its COUNTED hints, and not an owner (PROTOCOL rule 36)
  */
 public record KeysRequest(
@@ -22,6 +23,7 @@ public record KeysRequest(
         Optional<Key> prefix,
         int recordsMax,
         boolean withValues,
+        long valuesSince,
         boolean isForHints)
         implements PartitionRequest {
     /** How long the asking node waits for an answer. */
@@ -30,6 +32,8 @@ public record KeysRequest(
     public KeysRequest {
         if (recordsMax < 1 || recordsMax > Reply.Page.RECORDS_MAX) {
             throw new IllegalArgumentException("an answer of up to " + recordsMax + " records");
+        } else if (valuesSince < 0 || valuesSince > 0 && (isForHints || !withValues)) {
+            throw new IllegalArgumentException("a question for values since " + valuesSince);
         }
     }
 
@@ -43,11 +47,16 @@ public record KeysRequest(
             Optional<Key> prefix,
             int recordsMax,
             boolean withValues) {
-        this(id, fence, partition, count, after, prefix, recordsMax, withValues, false);
+        this(id, fence, partition, count, after, prefix, recordsMax, withValues, 0, false);
     }
 
     /** The same question to a fallback. */
     public KeysRequest forHints() {
-        return new KeysRequest(id, fence, partition, count, after, prefix, recordsMax, withValues, true);
+        return new KeysRequest(id, fence, partition, count, after, prefix, recordsMax, withValues, 0, true);
+    }
+
+    /** The same question to an owner, for the values that seem changed since this time; 0 for all values. */
+    public KeysRequest withValuesSince(long millis) {
+        return new KeysRequest(id, fence, partition, count, after, prefix, recordsMax, true, millis, false);
     }
 }

@@ -99,8 +99,13 @@ public interface Storage {
      *
      * @param prefix of the keys
      * @param values whether the bytes of values are needed
+     * @param valuesSince they are needed only of records that seem changed since this time; 0 for all
      */
-    record Wanted(Optional<Key> prefix, boolean values) {}
+    record Wanted(Optional<Key> prefix, boolean values, long valuesSince) {
+        public Wanted(Optional<Key> prefix, boolean values) {
+            this(prefix, values, 0);
+        }
+    }
 
     /** The limits of a page of a scan; the page ends at the first one that it reaches, but has at least one entry. */
     record PageLimit(int entriesMax, int bytesMax) {}

@@ -76,7 +76,7 @@ final class PrefixScan {
             Span one = Span.of(partition, partitions);
             if (!index.hasNamesUpTo(one.last()) || hasManyMatches(partition, prefix)) {
                 return entries.isEmpty()
-                        ? scans.records(new Span(one.first(), span.last()), wanted.values(), after, limit)
+                        ? scans.records(new Span(one.first(), span.last()), wanted, after, limit)
                         : new Storage.Scan.Page(entries, false);
             }
             for (Key key : firstMatches(partition, prefix, after, limit.entriesMax() + 1)) {

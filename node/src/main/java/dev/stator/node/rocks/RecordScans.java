@@ -21,7 +21,7 @@ import org.rocksdb.Snapshot;
 
 /** Reads ranges of records, leaves and sums. Any thread; blocks. */
 final class RecordScans {
-    private static final int SMALL_READS_MIN = 4;
+    private static final int SINGLE_READS_MIN = 4;
 
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
@@ -68,15 +68,18 @@ final class RecordScans {
         return new Storage.Scan.Page(entries, true);
     }
 
-    /** One page of the records. Without {@code values} it comes from the index, if that spares reading them. */
-    Storage.Scan.Page records(Span span, boolean values, @Nullable Key after, Storage.PageLimit limit)
+    /** One page of the records. It comes from the index, if that spares reading values that are not wanted. */
+    Storage.Scan.Page records(Span span, Storage.Wanted wanted, @Nullable Key after, Storage.PageLimit limit)
             throws RocksDBException {
-        Storage.Scan.Page metadata = values || !index.isCompleteUpTo(span.last()) ? null : metadata(span, after, limit);
+        boolean wantsAll = wanted.values() && wanted.valuesSince() == 0;
+        Storage.Scan.Page metadata =
+                wantsAll || !index.isCompleteUpTo(span.last()) ? null : metadata(span, wanted, after, limit);
         return metadata == null ? scan(Family.RECORDS, span, after, limit) : metadata;
     }
 
-    /** Null if the index is damaged, or if most records are small: a scan reads them faster than one by one. */
-    private Storage.Scan.@Nullable Page metadata(Span span, @Nullable Key after, Storage.PageLimit limit) {
+    /** Null if the index is damaged, or if most records must be read: a scan reads them faster than one by one. */
+    private Storage.Scan.@Nullable Page metadata(
+            Span span, Storage.Wanted wanted, @Nullable Key after, Storage.PageLimit limit) {
         byte[] from = IndexKey.before(span.first());
         byte[] to = IndexKey.after(span.last());
         if (after != null && Long.compareUnsigned(after.position(), span.first()) >= 0) {
@@ -87,7 +90,7 @@ final class RecordScans {
             return new Storage.Scan.Page(entries, true);
         }
         long bytes = 0;
-        int small = 0;
+        int read = 0;
         try (Cursor indexed = cursor(Family.NOTES, from, to, false, null)) {
             for (indexed.atFirst(); indexed.isValid(); indexed.next()) {
                 if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
@@ -97,11 +100,15 @@ final class RecordScans {
                 byte[] entry = indexed.value();
                 Key key = Objects.requireNonNull(RecordKey.read(encoded));
                 Storage.Lookup record = IndexEntry.metadata(entry);
-                if (!(record instanceof Storage.Lookup.Found)) {
-                    if (++small > SMALL_READS_MIN + entries.size() / 2) {
+                if (!(record instanceof Storage.Lookup.Found found)
+                        || wanted.values() && found.record().state().seemsChangedSince(wanted.valuesSince())) {
+                    if (++read > SINGLE_READS_MIN + entries.size() / 2) {
                         return null;
                     }
                     record = record(key);
+                    bytes += record instanceof Storage.Lookup.Found whole
+                            ? whole.record().state().valueBytes()
+                            : 0;
                 }
                 bytes += (long) encoded.length + entry.length;
                 entries.add(new Storage.Entry(key, record));

@@ -84,7 +84,7 @@ final class RocksStorage implements Storage {
         RocksDatabase database = engine.database();
         DiskRead<Scan> read = wanted.prefix().isPresent()
                 ? () -> database.prefixes().page(span, wanted, after, limit)
-                : () -> database.scans().records(span, wanted.values(), after, limit);
+                : () -> database.scans().records(span, wanted, after, limit);
         readFromDisk(engine::scan, then, Scan.Failed::new, read);
     }
 

@@ -118,6 +118,21 @@ public final class KeyState {
         return !live.isEmpty();
     }
 
+    /**
+     * Do the times of the versions suggest that users see other values than at this moment (milliseconds since 1970)?
+     * It is a guess: clocks differ, and a version may reach a replica long after it was made.
+     */
+    public boolean seemsChangedSince(long millis) {
+        for (Version version : live) {
+            Sibling sibling = version.sibling();
+            boolean mayLeaveOthers = live.size() > 1 && sibling.expires() != Sibling.NEVER;
+            if (sibling.time() >= millis || mayLeaveOthers && sibling.expires() >= millis) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The actors without a live version, except {@code own} (PROTOCOL rule 16). */
     public Set<Actor> actorsOfThePast(@Nullable Actor own) {
         Set<Actor> actors = known.actors();

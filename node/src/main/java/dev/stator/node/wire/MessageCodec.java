@@ -69,6 +69,7 @@ public final class MessageCodec {
     private static final int PAGE = 43;
     private static final int KEYS = 44;
     private static final int FURTHER_REQUEST = 45; // its first byte names the request
+    private static final int CHANGED_KEYS_REQUEST = 46;
     private static final int HINTED_KEYS_REQUEST = 47; // all numbers below the replies are taken
     private static final int ANNOUNCE = 48;
     private static final int PULL = 49;
@@ -137,6 +138,8 @@ public final class MessageCodec {
             return KEYS_OF_ARC;
         } else if (message instanceof KeysRequest keys && keys.isForHints()) {
             return HINTED_KEYS_REQUEST;
+        } else if (hasValuesSince(message)) {
+            return CHANGED_KEYS_REQUEST;
         } else if (isFurtherRequest(message)) {
             return FURTHER_REQUEST;
         }
@@ -149,7 +152,7 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
-        if (isFurtherRequest(message)) {
+        if (isFurtherRequest(message) || hasValuesSince(message)) {
             return 5;
         }
         if (message instanceof Request.ReadHint || message instanceof KeysRequest keys && keys.isForHints()) {
@@ -167,6 +170,10 @@ public final class MessageCodec {
     private static boolean isFurtherRequest(Message message) {
         return message instanceof Request.WriteRun
                 || message instanceof PageRequest page && !page.held().isEmpty();
+    }
+
+    private static boolean hasValuesSince(Message message) {
+        return message instanceof KeysRequest keys && keys.valuesSince() > 0;
     }
 
     private static boolean hasArc(Message message) {
@@ -281,7 +288,10 @@ public final class MessageCodec {
     /** @throws MalformedBytesException for a type or bytes that {@link #write} does not produce */
     static Message read(int type, ByteSource source) {
         try {
-            Message message = type < STATE || type == HINTED_KEYS_REQUEST || type == FURTHER_REQUEST
+            Message message = type < STATE
+                            || type == CHANGED_KEYS_REQUEST
+                            || type == HINTED_KEYS_REQUEST
+                            || type == FURTHER_REQUEST
                     ? readRequest(type, source)
                     : type < ANNOUNCE
                             ? readReply(type, source)
@@ -301,6 +311,9 @@ public final class MessageCodec {
         if (type == HINTED_KEYS_REQUEST) {
             return PageCodec.readKeysRequest(id, readFence(source), MerkleCodec.readPartition(source), source)
                     .forHints();
+        } else if (type == CHANGED_KEYS_REQUEST) {
+            return PageCodec.readKeysRequest(id, readFence(source), MerkleCodec.readPartition(source), source)
+                    .withValuesSince(source.varint());
         }
         if (type >= LINKED_TOMBSTONES && type <= KEYS_OF_ARC) {
             Fence fence = readFence(source);

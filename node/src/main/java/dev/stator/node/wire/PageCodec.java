@@ -34,6 +34,9 @@ public final class PageCodec {
         MerkleCodec.writeKey(request.after(), sink);
         MerkleCodec.writeKey(request.prefix(), sink);
         sink.varint(request.recordsMax()).flag(request.withValues());
+        if (request.valuesSince() > 0) {
+            sink.varint(request.valuesSince());
+        }
     }
 
     static KeysRequest readKeysRequest(RequestId id, Fence fence, int partition, ByteSource source) {

@@ -112,6 +112,51 @@ class KeyListTest extends BothVersions {
     }
 
     @Test
+    void sumFollowsTheVersionsWithAndWithoutTheirValues() throws Exception {
+        KeyState milk = ScriptedGateway.holding("milk", "text/plain");
+        servers.gateway()
+                .lists(lastPage(
+                        key(Key.of("a"), milk),
+                        key(Key.of("b"), milk.withoutBytes()),
+                        key(
+                                Key.of("c"),
+                                ScriptedGateway.holding("milk", "text/x").withoutBytes()),
+                        key(
+                                Key.of("d"),
+                                ScriptedGateway.siblings("milk", "bread").withoutBytes())));
+
+        List<String> lines = send("GET", "/v1/keys?values=true&sums=true&valuesSince=1970-01-01T00:00:02Z")
+                .body()
+                .lines()
+                .toList();
+
+        assertThat(servers.gateway().queries())
+                .extracting(KeysQuery::valuesSince)
+                .containsExactly(2_000L);
+        assertThat(lines.get(0))
+                .startsWith("{\"sum\":\"8e7e5ade2d29b00c\",\"key\":\"a\",")
+                .contains("bWlsaw==");
+        assertThat(lines.get(1)).isEqualTo("{\"sum\":\"8e7e5ade2d29b00c\",\"key\":\"b\"}");
+        assertThat(lines.subList(1, 4))
+                .map(line -> line.substring(0, line.indexOf(',')))
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "values=true&valuesSince=2030-01-01T00:00:00Z, needs values=true and sums=true",
+        "sums=true&valuesSince=2030-01-01T00:00:00Z, needs values=true and sums=true",
+        "values=true&sums=true&valuesSince=yesterday, must be a time",
+        "values=true&sums=true&valuesSince=%2B999999999-01-01T00:00:00Z, must be a time"
+    })
+    void wrongValuesSinceIsRefused(String query, String reason) throws Exception {
+        HttpResponse<String> answer = send("GET", "/v1/keys?" + query);
+
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains(reason);
+    }
+
+    @Test
     void valuesAreListedOnRequest() throws Exception {
         String large = "x".repeat(20_000);
         servers.gateway()

@@ -78,6 +78,21 @@ class MetadataTest extends OpenEngine {
     }
 
     @Test
+    void listReadsOnlyTheValuesThatAreWanted() {
+        StoredRecord recent = TestRecords.record(new byte[500], 2_000);
+        IntStream.range(0, 1_000).forEach(i -> shard.write("k" + i, i % 100 == 0 ? recent : LARGE));
+        shard.sync().awaitSettled();
+
+        List<Storage.Entry> listed = list(new Storage.Wanted(Optional.empty(), true, 2_000));
+
+        assertThat(listed)
+                .hasSize(1_000)
+                .filteredOn(entry -> valueBytes(entry.record()) > 0)
+                .hasSize(10)
+                .allMatch(entry -> entry.record().equals(found(recent)));
+    }
+
+    @Test
     void damagedMetadataIsReportedAndLeavesTheRecordReadable() throws Exception {
         shard.write("k", LARGE).awaitApplied();
 
@@ -148,8 +163,11 @@ class MetadataTest extends OpenEngine {
     }
 
     private List<Storage.Entry> list(Optional<Key> prefix) {
+        return list(new Storage.Wanted(prefix, false));
+    }
+
+    private List<Storage.Entry> list(Storage.Wanted wanted) {
         List<Storage.Entry> entries = new ArrayList<>();
-        Storage.Wanted wanted = new Storage.Wanted(prefix, false);
         Storage.Scan.Page page;
         do {
             Key after =

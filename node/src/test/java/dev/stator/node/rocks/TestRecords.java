@@ -41,9 +41,13 @@ final class TestRecords {
     }
 
     static StoredRecord record(byte[] bytes) {
+        return record(bytes, 1_000);
+    }
+
+    static StoredRecord record(byte[] bytes, long time) {
         long hash = WriteIdentity.hash(bytes);
         Sibling sibling = Sibling.value(
-                WriteIdentity.of("write", Sibling.Kind.VALUE, hash, "text/plain"), 1_000, "text/plain", hash, bytes);
+                WriteIdentity.of("write", Sibling.Kind.VALUE, hash, "text/plain"), time, "text/plain", hash, bytes);
         return new StoredRecord(
                 KeyState.EMPTY.put(CausalContext.EMPTY, sibling, ACTOR).state(), ACTOR);
     }

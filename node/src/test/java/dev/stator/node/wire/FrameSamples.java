@@ -154,6 +154,9 @@ final class FrameSamples {
         add(new Request.WriteRun(ID, FENCE, 400, RECORDS.subList(0, 1)));
         add(new KeysRequest(ID, FENCE, 400, 401, Optional.of(KEY), Optional.of(OTHER_KEY), 402, true));
         add("hints", new KeysRequest(ID, FENCE, 400, 1, Optional.of(KEY), Optional.empty(), 402, true).forHints());
+        add(
+                "since",
+                new KeysRequest(ID, FENCE, 400, 1, Optional.of(KEY), Optional.empty(), 402, true).withValuesSince(403));
         add(new Reply.Leaves(ID, Map.of(41, SUM)));
         add(new Reply.Differences(ID, List.of(KEY), Optional.of(OTHER_KEY)));
         add(new Reply.Objections(ID, 400, List.of(KEY, OTHER_KEY)));

@@ -98,7 +98,10 @@ public final class RandomMessages {
                         random.nextBoolean() ? Optional.empty() : Optional.of(key()),
                         1 + random.nextInt(1000),
                         random.nextBoolean(),
+                        0,
                         random.nextBoolean()),
+                () -> new KeysRequest(id(), fence(), 0, 1, Optional.of(key()), Optional.empty(), 1, true)
+                        .withValuesSince(1 + random.nextLong(1L << 42)),
                 () -> new Reply.Keys(
                         id(),
                         List.of(new Reply.KeyRecord(key(), state()), new Reply.KeyRecord(key(), state())),

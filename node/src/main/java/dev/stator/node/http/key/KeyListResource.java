@@ -16,6 +16,7 @@ import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.OpaqueText;
+import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -25,6 +26,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -66,14 +68,23 @@ public final class KeyListResource {
             throw Refused.badRequest("after: the cursor is outside the segment");
         }
         KeysQuery query = new KeysQuery(
-                target.prefix(), from, target.limit(), target.withValues(), segment, target.asksAllOwners());
-        gateway.keys(query, timeout, outcome -> then.accept(keys.guarded(false, () -> answer(query, outcome))));
+                target.prefix(),
+                from,
+                target.limit(),
+                target.withValues(),
+                segment,
+                target.asksAllOwners(),
+                target.valuesSince());
+        gateway.keys(
+                query,
+                timeout,
+                outcome -> then.accept(keys.guarded(false, () -> answer(query, target.withSums(), outcome))));
     }
 
-    private Answer answer(KeysQuery query, KeysOutcome outcome) {
+    private Answer answer(KeysQuery query, boolean withSums, KeysOutcome outcome) {
         if (outcome instanceof KeysOutcome.Page page) {
             Optional<String> cursor = page.next().map(next -> cursor(next, hash(query.prefix(), query.segment())));
-            Body lines = KeyLines.body(page.keys(), query.withValues(), cursor);
+            Body lines = KeyLines.body(page.keys(), query.withValues(), withSums, cursor);
             Answer answer = new Answer(200)
                     .header("content-type", Headers.JSON_LINES)
                     .header(Headers.PAGE_BYTES, Integer.toString(lines.length())); // a proxy may change Content-Length
@@ -123,22 +134,27 @@ public final class KeyListResource {
         private KeyLines() {}
 
         /** @param cursor of the next page, for the last line */
-        static Body body(List<Reply.KeyRecord> keys, boolean withValues, Optional<String> cursor) {
+        static Body body(List<Reply.KeyRecord> keys, boolean withValues, boolean withSums, Optional<String> cursor) {
             KeyLines lines = new KeyLines();
-            keys.forEach(key -> lines.add(key, withValues));
+            keys.forEach(key -> lines.add(key, withValues, withSums));
             cursor.ifPresent(next -> lines.text.raw("{\"after\":\"").raw(next).raw("\"}\n"));
             return lines.text.body();
         }
 
-        private void add(Reply.KeyRecord key, boolean withValues) {
+        private void add(Reply.KeyRecord key, boolean withValues, boolean withSums) {
             List<Version> versions = key.state().values();
+            text.raw(withSums ? "{\"sum\":\"" + HexFormat.of().toHexDigits(sum(versions)) + "\"," : "{");
+            name(key.key());
+            if (withValues && !key.state().isWhole()) {
+                text.raw("}\n");
+                return;
+            }
             long size = 0;
             long newest = 0;
             for (Version version : versions) {
                 size += version.sibling().size();
                 newest = Math.max(newest, version.sibling().time());
             }
-            name(key.key());
             text.raw(",\"size\":").raw(size);
             text.raw(",\"lastModified\":\"").raw(Instant.ofEpochMilli(newest));
             text.raw("\",\"siblings\":").raw(versions.size());
@@ -148,13 +164,24 @@ public final class KeyListResource {
             text.raw("}\n");
         }
 
+        /** Backups keep these sums: with another formula, the next backup would copy all keys. */
+        private static long sum(List<Version> versions) {
+            ByteSink sink = new ByteSink(4 * Long.BYTES * versions.size());
+            for (Version version : versions) {
+                Sibling sibling = version.sibling();
+                sink.int64(sibling.identity().bits()).int64(sibling.contentHash());
+                sink.int64(sibling.time()).int64(sibling.expires());
+            }
+            return WriteIdentity.hash(sink.toByteArray());
+        }
+
         private void name(Key key) {
             try {
                 String name = utf8.decode(ByteBuffer.wrap(key.bytes())).toString();
-                text.raw("{\"key\":");
+                text.raw("\"key\":");
                 text.quoted(name);
             } catch (CharacterCodingException e) {
-                text.raw("{\"keyBase64\":\"").raw(Base64.getEncoder().encodeToString(key.bytes()));
+                text.raw("\"keyBase64\":\"").raw(Base64.getEncoder().encodeToString(key.bytes()));
                 text.raw('"');
             }
         }

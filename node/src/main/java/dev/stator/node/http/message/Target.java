@@ -6,6 +6,8 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +32,7 @@ public sealed interface Target {
      * {@code /v1/keys}.
      *
      * @param after the cursor of the page before
+     * @param valuesSince in milliseconds since 1970; 0 for all values
      */
     record OfKeys(
             Optional<Key> prefix,
@@ -37,7 +40,9 @@ public sealed interface Target {
             int limit,
             boolean withValues,
             KeysQuery.Segment segment,
-            boolean asksAllOwners)
+            boolean asksAllOwners,
+            boolean withSums,
+            long valuesSince)
             implements Target {}
 
     /** {@code /v1/ring}. */
@@ -73,7 +78,16 @@ public sealed interface Target {
                     .findFirst();
             return key.isPresent()
                     ? ofKey(parameters(query, "key", "version"), "?" + key.get() + "&version=")
-                    : keys(parameters(query, "prefix", "after", "limit", "values", "segment", "allReplicas"));
+                    : keys(parameters(
+                            query,
+                            "prefix",
+                            "after",
+                            "limit",
+                            "values",
+                            "segment",
+                            "allReplicas",
+                            "sums",
+                            "valuesSince"));
         }
         if (path.startsWith(KEYS)) {
             return new OfKey(
@@ -145,7 +159,23 @@ public sealed interface Target {
                 digits.length() > 6 ? LIMIT_MAX : Math.min(LIMIT_MAX, Integer.parseInt(digits)),
                 flag(parameters, "values"),
                 segment(parameters.getOrDefault("segment", "0/1")),
-                flag(parameters, "allReplicas"));
+                flag(parameters, "allReplicas"),
+                flag(parameters, "sums"),
+                valuesSince(parameters));
+    }
+
+    private static long valuesSince(Map<String, String> parameters) throws Refused {
+        String text = parameters.get("valuesSince");
+        if (text == null) {
+            return 0;
+        } else if (!flag(parameters, "values") || !flag(parameters, "sums")) {
+            throw Refused.badRequest("valuesSince needs values=true and sums=true");
+        }
+        try {
+            return Math.max(0, Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw Refused.badRequest("valuesSince must be a time, as 2030-01-31T14:00:00Z, not '" + text + "'");
+        }
     }
 
     private static KeysQuery.Segment segment(String text) throws Refused {
