@@ -82,7 +82,7 @@ class BackupCommandTest {
     void rerunContinuesEachRangeBehindItsLastPart() throws Exception {
         scene.keys.refuseLists(query -> query.contains("after="), "no quorum");
         assertThatThrownBy(() -> run(new Backup.Order(
-                        Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty(), false)))
+                        Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty(), false, false)))
                 .hasMessageContainingAll("is incomplete", "no quorum");
         String name = scene.listed().get(0).replace(" incomplete", "");
         JsonNode checkpoint = anyCheckpoint(name);
@@ -133,7 +133,7 @@ class BackupCommandTest {
     @Tag("ci")
     void lastShareCopiesTheRangesOfOneThatNeverRuns() throws Exception {
         List<String> said = run(new Backup.Order(
-                Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2)), false));
+                Optional.of("one"), Optional.empty(), OptionalInt.empty(), Optional.of(new Share(1, 2)), false, false));
 
         assertThat(said).contains("the other shares make no progress, so this one copies their 2 ranges");
         assertThat(scene.parts("one")).hasSizeGreaterThan(4);
@@ -233,6 +233,7 @@ class BackupCommandTest {
             backup --to x --share 0/2               | --share needs --name
             backup --to x --name a --share 2/2     | an index from 0
             backup --to x --list --keep 1          | --list writes no backup
+            backup --to x --list --full            | it takes no --full
             backup --to gs://bucket/x              | s3://BUCKET/PATH or in a directory
             backup --to s3:/bucket                 | s3://BUCKET/PATH or in a directory
             restore --from x --before yesterday    | a time with its zone

@@ -3,6 +3,7 @@ package dev.stator.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.stator.ring.Key;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +12,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +31,7 @@ import java.util.stream.Stream;
 /**
  * Keeps keys in memory behind the parts of the HTTP API that bulk commands use. A context is the number of the last
  * write that it covers, and that of a put also has the number of that put. A page has two keys, and the store has four
- * partitions.
+ * partitions. Its lists are those of release 1600f8cd, unless it {@link #listsSums}.
  */
 final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -53,6 +57,8 @@ final class MemoryKeys implements HttpHandler {
     private final List<String> lists = new ArrayList<>();
     private Predicate<String> isRefused = query -> false;
     private String listRefusal = "";
+    private boolean isInRingOrder;
+    private BooleanSupplier knowsSums = () -> false;
     private String ring = "";
     private String conflictResolution = "Siblings";
     private List<Map<String, String>> links = List.of();
@@ -66,6 +72,13 @@ final class MemoryKeys implements HttpHandler {
     synchronized MemoryKeys as(String newName, String newClusterId) {
         name = newName;
         clusterId = newClusterId;
+        return this;
+    }
+
+    /** Lists keys in the order of the ring, and with sums whenever the node that answers knows them. */
+    synchronized MemoryKeys listsSums(BooleanSupplier isNewNode) {
+        isInRingOrder = true;
+        knowsSums = isNewNode;
         return this;
     }
 
@@ -176,6 +189,8 @@ final class MemoryKeys implements HttpHandler {
             answer(exchange, 200, "application/json", ring.getBytes(StandardCharsets.UTF_8));
         } else if (path.startsWith("/v1/keys?") && isRefused.test(path)) {
             problem(exchange, 400, "{\"detail\":\"" + listRefusal + "\"}");
+        } else if (path.startsWith("/v1/keys?") && path.contains("&sums=") && !knowsSums.getAsBoolean()) {
+            problem(exchange, 400, "{\"detail\":\"unknown query parameter 'sums'\"}");
         } else if (path.startsWith("/v1/keys?")) {
             lists.add(path);
             list(exchange, parameters(exchange.getRequestURI().getRawQuery()));
@@ -243,7 +258,12 @@ final class MemoryKeys implements HttpHandler {
     }
 
     private void list(HttpExchange exchange, Map<String, String> asked) throws IOException {
-        List<String> wanted = keys.tailMap(asked.getOrDefault("after", ""), false).keySet().stream()
+        Comparator<String> order = isInRingOrder
+                ? Comparator.comparing((String key) -> Key.of(key).position(), Long::compareUnsigned)
+                : Comparator.naturalOrder();
+        List<String> wanted = keys.keySet().stream()
+                .filter(key -> !asked.containsKey("after") || order.compare(key, asked.get("after")) > 0)
+                .sorted(order)
                 .filter(key -> key.startsWith(asked.getOrDefault("prefix", "")))
                 .filter(key -> !keys.getOrDefault(key, List.of()).isEmpty())
                 .filter(key -> isIn(asked.getOrDefault("segment", "0/1"), key))
@@ -251,7 +271,17 @@ final class MemoryKeys implements HttpHandler {
         StringBuilder page = new StringBuilder();
         for (String key : wanted.subList(0, Math.min(PAGE_KEYS, wanted.size()))) {
             Map<String, Object> line = new LinkedHashMap<>();
+            List<Version> versions = keys.getOrDefault(key, List.of());
+            if (asked.containsKey("sums")) {
+                line.put("sum", HexFormat.of().toHexDigits((long)
+                        versions.stream().map(Version::number).toList().hashCode()));
+            }
             line.put("key", key);
+            Instant since = Instant.parse(asked.getOrDefault("valuesSince", Instant.EPOCH.toString()));
+            if (versions.stream().allMatch(version -> version.modified().isBefore(since))) {
+                page.append(JSON.writeValueAsString(line)).append('\n');
+                continue;
+            }
             line.put("size", 0);
             line.put("lastModified", now.toString());
             line.put("siblings", keys.getOrDefault(key, List.of()).size());
@@ -271,9 +301,11 @@ final class MemoryKeys implements HttpHandler {
         answer(exchange, 200, "application/x-ndjson", page.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isIn(String segment, String key) {
+    private boolean isIn(String segment, String key) {
         String[] numbers = segment.split("/", -1);
-        return Math.floorMod(key.hashCode(), Integer.parseInt(numbers[1])) == Integer.parseInt(numbers[0]);
+        int count = Integer.parseInt(numbers[1]);
+        int index = isInRingOrder ? Key.of(key).partition(count) : Math.floorMod(key.hashCode(), count);
+        return index == Integer.parseInt(numbers[0]);
     }
 
     private static Map<String, Object> json(Version version) {

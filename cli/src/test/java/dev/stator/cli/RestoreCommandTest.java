@@ -195,7 +195,10 @@ class RestoreCommandTest {
             (?s).*            | ''             | truncated
             (?s).*            | null           | truncated
             "keys" : 20       | "keys" : 25    | do not add up
-            "format" : 1      | "format" : 2   | it has format 2
+            "format" : 1      | "format" : 2   | does not fit its ancestors
+            "format" : 1      | "format" : 3   | it has format 3
+            "ranges" : 4      | "other" : 4    | not the JSON of a backup
+            "store" : "cart", | ''             | not the JSON of a backup
             part-00           | ../../part-00  | is not the name of a part
             """)
     @Tag("ci")

@@ -135,7 +135,7 @@ class SharedDestinationTest {
     }
 
     private static Backup.Order keepingOne() {
-        return new Backup.Order(Optional.empty(), Optional.empty(), OptionalInt.of(1), Optional.empty(), false);
+        return new Backup.Order(Optional.empty(), Optional.empty(), OptionalInt.of(1), Optional.empty(), false, false);
     }
 
     private Destination restricted(String refused) throws IOException {

@@ -43,6 +43,10 @@ abstract class DirectoryBackupCases {
                     .contains("it has 503 keys");
             assertThat(small.inProcess("restore", "--from", again).err())
                     .contains("has 4 keys", "choose one with --name");
+            assertThat(InProcessCommand.run("restore", "--from", again, "--verify")
+                            .orFail()
+                            .out())
+                    .contains("incremental (0 keys copied since", "4 keys read");
         }
     }
 

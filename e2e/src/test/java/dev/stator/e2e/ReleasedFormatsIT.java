@@ -87,7 +87,7 @@ class ReleasedFormatsIT {
         assertThat(InProcessCommand.run("backup", "--to", backups, "--list")
                         .orFail()
                         .out())
-                .containsPattern("sib-20261226T205414Z .*\\bcomplete\\b");
+                .containsPattern("sib-20261226T205414Z .* full +complete\\b");
         assertThat(InProcessCommand.run("restore", "--from", backups, "--verify")
                         .orFail()
                         .out())

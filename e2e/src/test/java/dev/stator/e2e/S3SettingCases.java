@@ -33,7 +33,7 @@ abstract class S3SettingCases extends S3Commands {
         stator("backup --to s3://backups/many --name older").orFail();
         IntStream.range(0, 1_010).parallel().forEach(i -> put("many/older/a" + i, ""));
 
-        assertThat(stator("backup --to s3://backups/many --name newer --keep 1")
+        assertThat(stator("backup --to s3://backups/many --name newer --keep 1 --full")
                         .orFail()
                         .out())
                 .contains("deleted the older backup older");

@@ -6,6 +6,9 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +86,40 @@ abstract class S3TransferCases extends S3Commands {
             assertThat(before).hasSizeGreaterThanOrEqualTo(KEYS);
             assertThat(Exported.keys(small).entrySet().containsAll(before.entrySet()))
                     .as("all keys from before the backup are restored")
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void incrementalBackupRestoresDeletesSiblingsAndExpiry() throws IOException {
+        stator("backup --to s3://backups/chain --name one").orFail();
+        String lines = """
+                {"key":"key/1","versions":[{"value":"YQ==","contentType":"text/a"},{"value":"Yg=="}]}
+                {"key":"key/2","value":"","expires":"%s"}
+                {"keyBase64":"/ws=","value":"no text"}
+                """.formatted(Instant.now().plus(Duration.ofDays(1)));
+        String changes = Files.writeString(shell.directory().resolve("changes.jsonl"), lines)
+                .toString();
+        cluster.inProcess("import", "--replace", changes).orFail();
+        cluster.inProcess("delete", "key/3").orFail();
+
+        assertThat(stator("backup --to s3://backups/chain --name two --keep 1")
+                        .orFail()
+                        .out())
+                .contains("incremental (3 keys copied since one)", "spares 1 older backup");
+
+        try (Cluster small = BackupIT.newSmallStore(shell)) {
+            small.stator("up", "--detach", "-f", "small.yaml").orFail();
+            small.stator("restore", "--from", "s3://backups/chain").orFail();
+
+            Map<String, String> restored = Exported.keys(small);
+            assertThat(restored.get("key/1")).isEqualTo("application/octet-stream Yg==, text/a YQ==");
+            assertThat(restored.get("key/2")).endsWith("expires");
+            assertThat(restored.containsKey("key/3"))
+                    .as("the deleted key is restored")
+                    .isFalse();
+            assertThat(restored.equals(Exported.keys(cluster)))
+                    .as("the stores have the same keys")
                     .isTrue();
         }
     }

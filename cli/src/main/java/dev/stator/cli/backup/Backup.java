@@ -7,19 +7,22 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Backs a running store up, alone or as one of several processes:
  *
  * <ol>
- *   <li>It continues the backup that is named or was interrupted, or writes the header of a new one.
+ *   <li>It continues the backup that is named or was interrupted, or writes the header of a new one. A new one is
+ *       incremental if the chain of the newest backup is undamaged and not too long ({@link Ancestry}).
  *   <li>It verifies the parts of earlier runs, and copies its share of the ranges, from their checkpoints on.
  *   <li>The last share waits for the other ranges. If none of them advances for a while, it copies them itself.
- *   <li>It checks that all parts are at the destination, and writes the manifest.
+ *   <li>It checks that all parts and ancestors are at the destination, and writes the manifest.
  *   <li>Only then does it delete older backups.
  * </ol>
  *
@@ -35,9 +38,15 @@ public final class Backup {
      * @param keep how many complete backups stay, this one included; empty for all
      * @param share empty if this is the only process
      * @param resumes whether an incomplete backup of that name is continued however old it is
+     * @param isFull whether all keys are copied even if an earlier backup has them
      */
     public record Order(
-            Optional<String> name, Optional<String> owner, OptionalInt keep, Optional<Share> share, boolean resumes) {}
+            Optional<String> name,
+            Optional<String> owner,
+            OptionalInt keep,
+            Optional<Share> share,
+            boolean resumes,
+            boolean isFull) {}
 
     /**
      * @param partBytes a part ends with the page that reaches this length
@@ -74,13 +83,14 @@ public final class Backup {
         }
         String newName = order.name().orElse(BackupNames.byDefault(source.name(), now));
         Header fresh = new Header(
-                Header.FORMAT,
+                Header.FULL_FORMAT,
                 newName,
                 source.name(),
                 source.clusterId(),
                 order.owner().orElse(source.clusterId()),
                 now,
-                source.ranges());
+                source.ranges(),
+                List.of());
         BackupFolder folder = order.name().isPresent() ? new BackupFolder(destination, newName) : unnamed(fresh);
         Header header = begin(folder, fresh);
         boolean isComplete;
@@ -115,7 +125,7 @@ public final class Backup {
     private Header begin(BackupFolder folder, Header fresh) throws IOException {
         Optional<Summary> found = catalog.find(folder.name());
         if (found.isEmpty()) {
-            Header header = fresh.named(folder.name());
+            Header header = withBase(fresh.named(folder.name()));
             try {
                 folder.writeJson(BackupFolder.HEADER, header);
                 messages.say("backing up " + PrintableText.all(source.name()) + " to " + folder.shown());
@@ -141,7 +151,46 @@ public final class Backup {
         }
         messages.say("continuing " + folder.shown() + ", which began at " + CountText.time(header.began())
                 + (order.name().isEmpty() ? "; --name begins a new backup" : ""));
-        return header;
+        if (header.base().isEmpty()) {
+            return header;
+        }
+        Optional<String> damage = damageOfAncestors(header);
+        damage.ifPresent(fault -> messages.warn("this backup begins again as a full one, since " + fault));
+        return order.isFull() || damage.isPresent() ? header.asFull() : header;
+    }
+
+    /** Makes a new backup incremental if it can build on the newest one, and otherwise says why it cannot. */
+    private Header withBase(Header full) throws IOException {
+        List<Summary> all = order.isFull() ? List.of() : catalog.all();
+        Optional<Summary> newest = Retention.newestEnded(all, full);
+        if (newest.isEmpty()) {
+            return full;
+        } else if (newest.get().state() != Summary.State.COMPLETE
+                || newest.get().flaw().isPresent()) {
+            messages.warn("this backup is a full one, since the backup " + Ancestry.described(newest.get()));
+            return full;
+        }
+        Optional<String> reason = source.hasSums()
+                ? new Ancestry(all).reasonForNewChain(newest.get())
+                : Optional.of("a node runs an older release");
+        reason.ifPresent(why -> messages.say("this backup is a full one, since " + why));
+        return reason.isPresent() ? full : full.basedOn(newest.get().header().orElseThrow());
+    }
+
+    private Optional<String> damageOfAncestors(Header header) throws IOException {
+        Ancestry ancestry = new Ancestry(catalog.folders());
+        return ancestry.damage(header).or(() -> ancestry.flaw(header));
+    }
+
+    private Optional<Base> base(Header header) throws IOException {
+        if (header.base().isEmpty()) {
+            return Optional.empty();
+        }
+        Header.Ancestor base = header.base().get();
+        Summary found = new Ancestry(catalog.folders())
+                .find(base)
+                .orElseThrow(() -> new IOException("its ancestor " + PrintableText.all(base.name()) + " is missing"));
+        return Optional.of(new Base(new BackupFolder(destination, found.name()), messages));
     }
 
     /** Returns false if the backup is left to the last share. */
@@ -150,32 +199,32 @@ public final class Backup {
         Optional<Manifest> manifest = folder.manifest();
         if (manifest.isEmpty()) {
             List<Integer> all = IntStream.range(0, header.ranges()).boxed().toList();
-            Checkpoints checkpoints = new Checkpoints(folder, header.ranges());
-            RangeCopies copies = new RangeCopies(source, folder, checkpoints, header.ranges(), limits, messages);
+            Checkpoints checkpoints = new Checkpoints(folder, header);
+            RangeCopies copies = new RangeCopies(source, folder, checkpoints, header, base(header), limits, messages);
             List<Integer> answeredFor = share.isLast() ? all : share.of(all);
             checkpoints.refresh(answeredFor);
             copies.verify(answeredFor);
             List<Integer> own = all.stream()
                     .filter(range -> share.of(all).contains(range) || checkpoints.isDamaged(range))
                     .toList();
-            long keysBefore = Manifest.sum(checkpoints.parts(own), Part::keys);
+            long keysBefore = checkpoints.keys(own);
             if (keysBefore > 0) {
                 messages.say("an earlier run has copied " + CountText.of(keysBefore, "key"));
             }
             copy(copies, own, folder);
             if (!share.isLast()) {
                 messages.say("share " + share + " has copied "
-                        + CountText.of(Manifest.sum(checkpoints.parts(own), Part::keys), "key")
+                        + CountText.of(checkpoints.keys(own), "key")
                         + "; the last share completes the backup");
                 return false;
             }
             manifest = awaitOthers(copies, checkpoints, all, folder);
             if (manifest.isEmpty()) {
-                manifest = Optional.of(writeManifest(folder, header, checkpoints.parts(all)));
+                manifest = Optional.of(writeManifest(folder, header, checkpoints.parts(all), checkpoints.keyList(all)));
             }
         }
         messages.say("the backup " + folder.name() + " is complete: "
-                + manifest.get().contents().text());
+                + manifest.get().text());
         return share.isLast();
     }
 
@@ -216,12 +265,16 @@ public final class Backup {
         return manifest;
     }
 
-    private static Manifest writeManifest(BackupFolder folder, Header header, List<Part> parts) throws IOException {
-        Optional<String> damage = BackupFolder.damage(parts, folder.files());
+    private Manifest writeManifest(BackupFolder folder, Header header, List<Part> parts, List<KeyList.Piece> keyList)
+            throws IOException {
+        Manifest manifest = Manifest.of(header, Instant.now().truncatedTo(ChronoUnit.MILLIS), parts, keyList);
+        Optional<String> damage = BackupFolder.damage(manifest.needed(), folder.files());
+        if (damage.isEmpty() && header.base().isPresent()) {
+            damage = new Ancestry(catalog.folders()).damage(header);
+        }
         if (damage.isPresent()) {
             throw new IOException(damage.get());
         }
-        Manifest manifest = Manifest.of(header, Instant.now().truncatedTo(ChronoUnit.MILLIS), parts);
         try {
             folder.writeJson(BackupFolder.MANIFEST, manifest);
             return manifest;
@@ -238,22 +291,32 @@ public final class Backup {
         }
     }
 
-    /** A backup that cannot be deleted may be locked on purpose. It is named, and the others are deleted. */
+    /** A backup that cannot be deleted may be locked on purpose. It is named, and keeps its ancestors. */
     private void deleteOlder(BackupFolder folder, Header header, int keep) throws IOException, InterruptedException {
-        Retention.Plan plan;
+        List<Summary> all;
         try {
-            plan = Retention.plan(catalog.all(), header, keep, Instant.now());
+            all = catalog.all();
         } catch (IOException e) {
             throw new IOException(
                     "the backup " + folder.name() + " is complete, but --keep has failed: " + e.getMessage(), e);
         }
+        Retention.Plan plan = Retention.plan(all, header, keep, Instant.now());
         plan.spared().forEach(messages::warn);
+        if (plan.ancestors() > 0) {
+            messages.say(
+                    "--keep spares " + CountText.of(plan.ancestors(), "older backup") + " that later ones build on");
+        }
+        Set<String> needed = new HashSet<>();
         for (String name : plan.unwanted()) {
+            if (needed.contains(name)) {
+                continue;
+            }
             try {
                 new BackupFolder(destination, name).delete();
                 messages.say("deleted the older backup " + PrintableText.all(name));
             } catch (IOException e) {
                 messages.warn("--keep cannot delete the backup " + PrintableText.all(name) + ": " + e.getMessage());
+                needed.addAll(Retention.ancestors(all, name::equals));
             }
         }
     }

@@ -2,6 +2,8 @@ package dev.stator.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
 record BackupFolder(Destination destination, String name) {
     static final String HEADER = "backup.json";
     static final String MANIFEST = "manifest.json";
+    static final String DAMAGE = "damage.txt";
 
     private static final int TEXT_BYTES_MAX = 2_000;
     private static final String NO_JSON = "it is truncated, or not the JSON of a backup";
@@ -36,8 +39,7 @@ record BackupFolder(Destination destination, String name) {
             .registerModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+            .setDefaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL)); // also for a missing field
 
     /** Keeps two processes that work on one backup from giving two files the same name. */
     static String randomPartOfName() {
@@ -73,9 +75,11 @@ record BackupFolder(Destination destination, String name) {
     }
 
     private static void requireKnownFormat(Optional<Header> header) throws DamagedFile {
-        if (header.isPresent() && header.get().format() != Header.FORMAT) {
-            throw new DamagedFile(
-                    "it has format " + header.get().format() + ", and this release reads only format " + Header.FORMAT);
+        if (header.isPresent()
+                && header.get().format() != Header.FULL_FORMAT
+                && header.get().format() != Header.INCREMENTAL_FORMAT) {
+            throw new DamagedFile("it has format " + header.get().format() + ", and this release reads only formats "
+                    + Header.FULL_FORMAT + " and " + Header.INCREMENTAL_FORMAT);
         }
     }
 
@@ -104,6 +108,7 @@ record BackupFolder(Destination destination, String name) {
     void delete() throws IOException, InterruptedException {
         delete(MANIFEST);
         deleteAll(file -> isTemporary(file)
+                || file.equals(DAMAGE)
                 || Stream.of(Part.FILE, MissingWrites.FILE, RestoreMarker.FILE)
                         .anyMatch(names -> names.matcher(file).matches()));
         delete(HEADER);
@@ -111,6 +116,15 @@ record BackupFolder(Destination destination, String name) {
 
     void delete(String file) throws IOException {
         destination.delete(path(file));
+    }
+
+    /** Records damage that the lengths of the files do not show, so that no later backup builds on this one. */
+    void noteDamage(String fault) {
+        try {
+            writeText(DAMAGE, fault);
+        } catch (IOException e) {
+            // A restore needs no permission to write, and a write-once bucket keeps the first note.
+        }
     }
 
     /** Returns false if the file stays, as in a write-once bucket. */

@@ -27,6 +27,12 @@ public final class Catalog {
 
     /** Returns the backups, and the folders that may be backups, the oldest first. */
     public List<Summary> all() throws IOException {
+        List<Summary> all = folders();
+        return all.stream().map(new Ancestry(all)::judged).toList();
+    }
+
+    /** Returns the same, but the state of each backup says nothing of its ancestors. */
+    List<Summary> folders() throws IOException {
         List<Summary> all = new ArrayList<>();
         for (String name : destination.folders()) {
             try {
@@ -68,7 +74,7 @@ public final class Catalog {
     }
 
     /**
-     * Returns nothing if the folder has neither a header nor a manifest.
+     * Returns nothing if the folder has neither a header nor a manifest. The state says nothing of the ancestors.
      *
      * @throws IOException if the folder cannot be listed
      */
@@ -85,7 +91,10 @@ public final class Catalog {
                 .orElseThrow();
         try {
             Optional<Manifest> manifest = hasManifest ? folder.manifest() : Optional.empty();
-            Optional<String> damage = manifest.flatMap(whole -> BackupFolder.damage(whole.parts(), files));
+            Optional<String> damage = manifest.flatMap(whole -> BackupFolder.damage(whole.needed(), files));
+            Optional<String> flaw = noteOfDamage(folder, files)
+                    .or(() -> manifest.flatMap(
+                            whole -> BackupFolder.damage(KeyList.Piece.parts(whole.keyList()), files)));
             return Optional.of(new Summary(
                     name,
                     manifest.isEmpty()
@@ -95,12 +104,21 @@ public final class Catalog {
                     manifest.map(Manifest::contents),
                     changed,
                     damage,
+                    flaw,
                     MissingWrites.recorded(folder, files),
                     RestoreMarker.in(files, Instant.now())));
         } catch (IOException e) {
             Optional<Header> header = hasManifest ? headerIfReadable(folder) : Optional.empty();
             return Optional.of(Summary.ofProblem(
                     name, stateAfter(e, header.isPresent(), files), header, changed, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Optional<String> noteOfDamage(BackupFolder folder, Map<String, Destination.FileInfo> files) {
+        try {
+            return files.containsKey(BackupFolder.DAMAGE) ? folder.readText(BackupFolder.DAMAGE) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

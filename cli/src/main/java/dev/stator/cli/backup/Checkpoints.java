@@ -21,7 +21,7 @@ final class Checkpoints {
 
     private static final int READS_AT_ONCE = 4;
 
-    /** @param checkpoint empty if the file or one of its parts is damaged */
+    /** @param checkpoint empty if the file or one of its parts is damaged, or if it has another base */
     private record Stored(String file, int number, Optional<Checkpoint> checkpoint) {
         Stored with(Optional<Checkpoint> other) {
             return new Stored(file, number, other);
@@ -30,19 +30,21 @@ final class Checkpoints {
 
     private final BackupFolder folder;
     private final int ranges;
+    private final String base;
     private final Map<Integer, Stored> newest = new ConcurrentHashMap<>();
     private volatile boolean mayDelete = true;
 
-    Checkpoints(BackupFolder folder, int ranges) {
+    Checkpoints(BackupFolder folder, Header header) {
         this.folder = folder;
-        this.ranges = ranges;
+        this.ranges = header.ranges();
+        this.base = header.base().map(Header.Ancestor::name).orElse("");
     }
 
     /** A damaged checkpoint counts as none: its range is copied again. */
     Checkpoint of(int range) {
         return Optional.ofNullable(newest.get(range))
                 .flatMap(Stored::checkpoint)
-                .orElse(Checkpoint.START);
+                .orElse(Checkpoint.start(base));
     }
 
     boolean isDamaged(int range) {
@@ -61,6 +63,14 @@ final class Checkpoints {
     /** Returns the parts of these ranges, as far as they are known. */
     List<Part> parts(List<Integer> wanted) {
         return wanted.stream().flatMap(range -> of(range).parts().stream()).toList();
+    }
+
+    List<KeyList.Piece> keyList(List<Integer> wanted) {
+        return wanted.stream().flatMap(range -> of(range).keyList().stream()).toList();
+    }
+
+    long keys(List<Integer> wanted) {
+        return wanted.stream().mapToLong(range -> of(range).keys()).sum();
     }
 
     /** Reads the checkpoints of these ranges, and returns whether any has changed. */
@@ -83,7 +93,8 @@ final class Checkpoints {
         }
         Map<String, Destination.FileInfo> files = folder.files(); // The first list may lack the newest parts.
         read.replaceAll((range, stored) -> stored.with(stored.checkpoint()
-                .filter(found -> BackupFolder.damage(found.parts(), files).isEmpty())));
+                .filter(found -> found.base().equals(base))
+                .filter(found -> BackupFolder.damage(found.files(), files).isEmpty())));
         boolean isChanged = !newest.entrySet().containsAll(read.entrySet());
         newest.putAll(read);
         return isChanged;

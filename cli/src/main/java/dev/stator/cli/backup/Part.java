@@ -10,14 +10,16 @@ import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * A file with some keys of one range: JSON Lines as an export has them, compressed with Zstandard.
+ * A file with some keys of one range: JSON Lines as an export has them, compressed with Zstandard. Or a piece of
+ * a {@link KeyList}.
  *
  * @param file its name in the folder of the backup
  * @param bytes the length of the file
  * @param sha256 of the file, in hexadecimal
  */
 record Part(String file, long keys, long bytes, String sha256) {
-    static final Pattern FILE = Pattern.compile("part-[0-9]+-[0-9]+-[0-9a-f]+\\.jsonl\\.zst");
+    static final Pattern FILE =
+            Pattern.compile("part-[0-9]+-[0-9]+-[0-9a-f]+\\.jsonl\\.zst|keys-[0-9]+-[0-9]+-[0-9a-f]+\\.list");
 
     Part {
         if (!FILE.matcher(file).matches()) {
@@ -29,6 +31,10 @@ record Part(String file, long keys, long bytes, String sha256) {
     static String newName(int range, int number) {
         return String.format(
                 Locale.ROOT, "part-%02d-%04d-%s.jsonl.zst", range, number, BackupFolder.randomPartOfName());
+    }
+
+    static String newNameOfPiece(int range, int number) {
+        return String.format(Locale.ROOT, "keys-%02d-%04d-%s.list", range, number, BackupFolder.randomPartOfName());
     }
 
     /** @throws DamagedFile unless the file has the length and the checksum of this part */

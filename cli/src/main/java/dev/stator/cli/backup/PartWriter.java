@@ -1,7 +1,7 @@
 package dev.stator.cli.backup;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import dev.stator.cli.data.KeyPages;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,10 +10,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/** Compresses pages of keys into one part. One thread. */
+/** Compresses keys into one part, or into one piece of a key list. One thread. */
 final class PartWriter implements Closeable {
     /** Values are in base64, which this level undoes as well as higher ones do. */
     private static final int LEVEL = 1;
+
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final String file;
     private final Destination.Draft draft;
@@ -21,17 +23,26 @@ final class PartWriter implements Closeable {
     private final OutputStream packed;
     private long keys;
     private long bytes;
+    private long addedBytes;
     private boolean isDropped;
 
     PartWriter(BackupFolder folder, String file) throws IOException {
         this.file = file;
         this.draft = folder.create(file);
-        this.packed = new ZstdOutputStreamNoFinalizer(new Counted(), LEVEL).setChecksum(true);
+        this.packed = new BufferedOutputStream(
+                new ZstdOutputStreamNoFinalizer(new Counted(), LEVEL).setChecksum(true), BUFFER_BYTES);
     }
 
-    void add(KeyPages.Page page) throws IOException {
-        packed.write(page.body(), 0, page.length());
-        keys += page.keys();
+    /** @param endedKeys how many keys end in these bytes */
+    void add(byte[] more, int offset, int length, int endedKeys) throws IOException {
+        packed.write(more, offset, length);
+        addedBytes += length;
+        keys += endedKeys;
+    }
+
+    /** Returns the length before compression. */
+    long addedBytes() {
+        return addedBytes;
     }
 
     long bytes() {

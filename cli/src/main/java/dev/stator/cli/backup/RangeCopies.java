@@ -1,6 +1,5 @@
 package dev.stator.cli.backup;
 
-import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.ProgressLine;
 import dev.stator.ring.text.CountText;
@@ -12,15 +11,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 
 /**
- * Copies ranges of the ring into the folder of a backup, several at a time. A range is a series of parts. Its
- * checkpoint is written after each part, so it names only parts that exist.
+ * Copies ranges of the ring into the folder of a backup, several at a time. A range is a series of parts, each with
+ * a piece of the key list. Its checkpoint is written after each part, so it names only files that exist.
  */
 final class RangeCopies {
     private static final int RANGES_AT_ONCE = 4;
 
     private final Source source;
     private final BackupFolder folder;
-    private final int ranges;
+    private final Header header;
+    private final Optional<Base> base;
     private final Backup.Limits limits;
     private final ProgressLine progress;
     private final Messages messages;
@@ -32,13 +32,15 @@ final class RangeCopies {
             Source source,
             BackupFolder folder,
             Checkpoints checkpoints,
-            int ranges,
+            Header header,
+            Optional<Base> base,
             Backup.Limits limits,
             Messages messages) {
         this.source = source;
         this.folder = folder;
         this.checkpoints = checkpoints;
-        this.ranges = ranges;
+        this.header = header;
+        this.base = base;
         this.limits = limits;
         this.messages = messages;
         this.progress = new ProgressLine(messages::progress);
@@ -47,10 +49,12 @@ final class RangeCopies {
 
     /** Compares the checksums of the parts that earlier runs have written. A range with a wrong one begins again. */
     void verify(List<Integer> wanted) throws IOException, InterruptedException {
-        int total = checkpoints.parts(wanted).size();
+        int total = wanted.stream()
+                .mapToInt(range -> checkpoints.of(range).files().size())
+                .sum();
         AtomicLong verified = new AtomicLong();
         Parallel.forEach(wanted, RANGES_AT_ONCE, range -> {
-            for (Part part : checkpoints.of(range).parts()) {
+            for (Part part : checkpoints.of(range).files()) {
                 try (FileChannel channel = folder.open(part)) {
                     part.requireIn(channel);
                 } catch (DamagedFile e) {
@@ -84,30 +88,32 @@ final class RangeCopies {
 
     private void copy(int range, DoubleSupplier fraction) throws IOException, ListingFailed, InterruptedException {
         Checkpoint checkpoint = checkpoints.of(range);
-        KeyPages pages = source.pages(range, ranges, checkpoint.after());
+        boolean hasKeyList = source.hasSums() || base.isPresent();
+        RangeCopy.Lists lists = (cursor, valuesSince) -> hasKeyList
+                ? source.pagesWithSums(range, header.ranges(), cursor, valuesSince)
+                : source.pages(range, header.ranges(), cursor);
+        RangeCopy copy = new RangeCopy(lists, checkpoint.after(), header, base.map(Base::keyList), missingWrites);
         while (!checkpoint.done()) {
             long begunNanos = System.nanoTime();
             try (PartWriter part = new PartWriter(
-                    folder, Part.newName(range, checkpoint.parts().size()))) {
+                            folder, Part.newName(range, checkpoint.parts().size()));
+                    PartWriter keyList = new PartWriter(
+                            folder,
+                            Part.newNameOfPiece(range, checkpoint.keyList().size()))) {
                 do {
-                    long keys = copyPage(pages, part);
+                    long keys = hasKeyList ? copy.copyPage(part, keyList) : copy.copyPage(part);
                     progress.show(keysCopied.addAndGet(keys), Optional.of(fraction.getAsDouble()));
-                } while (!pages.isEnd()
+                } while (copy.cursor().isPresent()
                         && part.bytes() < limits.partBytes()
+                        && keyList.addedBytes() < KeyList.PIECE_BYTES
                         && System.nanoTime() - begunNanos < limits.partTime().toNanos());
-                checkpoint = checkpoint.with(part.publish(), pages.cursor());
+                checkpoint = checkpoint.with(
+                        part.publish(),
+                        keyList.publish().map(piece -> new KeyList.Piece(piece, copy.lastPosition())),
+                        copy.cursor());
             }
             missingWrites.checkNodes();
             checkpoints.write(range, checkpoint);
         }
-    }
-
-    private long copyPage(KeyPages pages, PartWriter part) throws IOException, ListingFailed, InterruptedException {
-        KeyPages.Page page = pages.takeBytes();
-        if (page.incomplete().isPresent()) {
-            missingWrites.pageIsIncomplete(page.incomplete().get());
-        }
-        part.add(page);
-        return page.keys();
     }
 }

@@ -5,9 +5,12 @@ import dev.stator.cli.data.ExportFile;
 import dev.stator.cli.data.Import;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.data.ProgressLine;
+import dev.stator.ring.Key;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +21,19 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Reads a backup, and writes its keys to a store or only checks them:
  *
  * <ol>
- *   <li>It refuses a backup that has no manifest, or a part that is missing or has another length.
+ *   <li>It refuses a backup that has no manifest, or a part that is missing or has another length, or whose
+ *       ancestors are not complete.
  *   <li>It leaves a {@link RestoreMarker} until it has ended.
  *   <li>It fetches several parts at a time, and compares the checksum of each before it reads a key of it.
  *   <li>The parts take turns at one {@link Import}. So the writes spread over the ring, and the memory is bounded.
+ *   <li>It reads the parts of the ancestors too, and takes a key from the backup that the {@link KeyList} names. So
+ *       each key is written once, in any order, and a deleted one is not written.
  * </ol>
  */
 public final class Restore {
@@ -42,30 +49,65 @@ public final class Restore {
      */
     public record Order(String prefix, Share share, boolean skipsDamaged, boolean skipsUnreadable) {}
 
+    /** @param generation the place of the part's backup in the chain */
+    private record ChainPart(BackupFolder folder, int generation, Part part) {}
+
     private final BackupFolder folder;
     private final Manifest manifest;
     private final Order order;
     private final Messages messages;
-    private final List<Part> parts;
+    private final List<ChainPart> parts;
+    private final Optional<String> damageOfAncestors;
     private final Lock turn = new ReentrantLock(true);
     private final AtomicLong keysRead = new AtomicLong();
+    private final AtomicLong keysCurrent = new AtomicLong();
     private final AtomicLong keysWanted = new AtomicLong();
     private final AtomicLong keysWithSiblings = new AtomicLong();
     private final Map<Part, String> damaged = new ConcurrentSkipListMap<>(Comparator.comparing(Part::file));
 
-    private Restore(BackupFolder folder, Manifest manifest, Order order, Messages messages) {
+    private Restore(BackupFolder folder, Manifest manifest, Ancestry ancestry, Order order, Messages messages)
+            throws IOException {
         this.folder = folder;
         this.manifest = manifest;
         this.order = order;
         this.messages = messages;
-        this.parts = order.share().of(manifest.parts());
+        this.parts = order.share().of(partsOfChain(folder, manifest, ancestry));
+        this.damageOfAncestors = ancestry.damage(manifest.backup());
+    }
+
+    /** Leaves out the ancestors without a manifest. */
+    private static List<ChainPart> partsOfChain(BackupFolder folder, Manifest manifest, Ancestry ancestry)
+            throws IOException {
+        List<Header.Ancestor> ancestors = manifest.backup().ancestors();
+        List<ChainPart> parts = new ArrayList<>();
+        for (int generation = 0; generation < ancestors.size(); generation++) {
+            Optional<Summary> found = ancestry.find(ancestors.get(generation))
+                    .filter(any -> any.contents().isPresent());
+            if (found.isPresent()) {
+                BackupFolder older =
+                        new BackupFolder(folder.destination(), found.get().name());
+                for (Part part : older.manifest().map(Manifest::parts).orElse(List.of())) {
+                    parts.add(new ChainPart(older, generation, part));
+                }
+            }
+        }
+        manifest.parts().forEach(part -> parts.add(new ChainPart(folder, ancestors.size(), part)));
+        return parts;
     }
 
     /** @throws IOException if the destination has no such backup, or the backup cannot be restored */
     public static Restore of(Destination destination, BackupChoice choice, Order order, Messages messages)
             throws IOException {
-        Summary backup = find(destination, choice, messages);
-        BackupFolder folder = new BackupFolder(destination, backup.name());
+        Catalog catalog = new Catalog(destination, messages);
+        Summary found = find(catalog, destination, choice, messages);
+        BackupFolder folder = new BackupFolder(destination, found.name());
+        boolean isIncremental = found.header().flatMap(Header::base).isPresent();
+        if (isIncremental && found.name().isEmpty()) {
+            throw new IOException("the backup " + folder.shown() + " is incremental, and needs the backups beside it;"
+                    + " give the place that holds them as --from, and its folder as --name");
+        }
+        Ancestry ancestry = new Ancestry(isIncremental ? catalog.folders() : List.of());
+        Summary backup = ancestry.judged(found);
         String problem = PrintableText.all(backup.problem().orElse(""));
         if (backup.state() == Summary.State.DAMAGED
                 && (!order.skipsDamaged() || backup.contents().isEmpty())) {
@@ -82,11 +124,11 @@ public final class Restore {
                 .orElseThrow(
                         () -> new IOException("the backup " + folder.shown() + " is incomplete: it has no manifest"));
         backup.warnings().forEach(reason -> messages.warn("the backup may lack writes: " + reason));
-        return new Restore(folder, manifest, order, messages);
+        return new Restore(folder, manifest, ancestry, order, messages);
     }
 
-    private static Summary find(Destination destination, BackupChoice choice, Messages messages) throws IOException {
-        Catalog catalog = new Catalog(destination, messages);
+    private static Summary find(Catalog catalog, Destination destination, BackupChoice choice, Messages messages)
+            throws IOException {
         if (choice.name().isPresent()) {
             return catalog.find(choice.name().get())
                     .orElseThrow(() -> new IOException("there is no backup "
@@ -111,7 +153,7 @@ public final class Restore {
         return PrintableText.all(
                         (folder.name().isEmpty() ? header.name() : folder.name()) + " of the store " + header.store())
                 + ", begun at " + CountText.time(header.began()) + ": "
-                + manifest.contents().text();
+                + manifest.text();
     }
 
     /** Returns how many of the keys that were read have the prefix. */
@@ -135,14 +177,31 @@ public final class Restore {
         RestoreMarker.end(folder, target, order);
     }
 
-    /** Reads all keys. */
+    /** Reads all keys, and the key list. Only the next backup needs the key list of a full one. */
     public void verify() throws IOException, InterruptedException {
         read(() -> false, file -> file.skip(KEYS_PER_TURN));
+        Parallel.forEach(order.share().of(KeyList.Piece.parts(manifest.keyList())), PARTS_AT_ONCE, piece -> {
+            try (FileChannel channel = folder.open(piece)) {
+                piece.requireIn(channel);
+            } catch (IOException e) {
+                failed(folder, piece, e);
+            }
+        });
     }
 
-    /** @throws IOException if parts were skipped */
+    /** @throws IOException if parts were skipped, or the chain lacks keys of the key list */
     public void requireWhole() throws IOException {
-        if (!damaged.isEmpty()) {
+        if (manifest.backup().base().isPresent()) {
+            long lacking = order.share().equals(Share.ALL) ? manifest.contents().keys() - keysCurrent.get() : 0;
+            Optional<String> fault = damaged.values().stream().findFirst().or(() -> damageOfAncestors);
+            if (fault.isPresent() || lacking != 0) {
+                throw damage(
+                        folder,
+                        fault.orElse("its key list does not fit the parts of its chain")
+                                + (lacking > 0 ? "; " + CountText.of(lacking, "key") + " could not be read" : ""),
+                        false);
+            }
+        } else if (!damaged.isEmpty()) {
             long keys = Manifest.sum(List.copyOf(damaged.keySet()), Part::keys);
             throw damage(
                     folder,
@@ -158,39 +217,75 @@ public final class Restore {
     }
 
     private void read(BooleanSupplier isStopped, Turn keys) throws IOException, InterruptedException {
-        long total = Math.max(1, Manifest.sum(parts, Part::keys));
+        long total =
+                Math.max(1, parts.stream().mapToLong(each -> each.part().keys()).sum());
         ProgressLine line = new ProgressLine(messages::progress);
         LongConsumer progress = all -> line.show(all, Optional.of(all / (double) total));
         Parallel.forEach(parts, PARTS_AT_ONCE, part -> {
             if (isStopped.getAsBoolean()) {
                 return;
             }
-            try (FileChannel channel = open(part)) {
-                part.requireIn(channel);
+            try (FileChannel channel = part.folder().open(part.part())) {
+                part.part().requireIn(channel);
                 read(channel, part, isStopped, keys, progress);
-            } catch (DamagedFile e) {
-                if (!order.skipsDamaged() || Thread.currentThread().isInterrupted()) {
-                    throw damage(folder, String.valueOf(e.getMessage()), true);
-                }
-                damaged.put(part, String.valueOf(e.getMessage()));
-                messages.warn(String.valueOf(e.getMessage()));
+            } catch (UncheckedIOException e) { // from the key list
+                throw new IOException(e.getMessage(), e);
+            } catch (IOException e) {
+                failed(part.folder(), part.part(), e);
             }
         });
     }
 
-    private FileChannel open(Part part) throws IOException {
-        try {
-            return folder.open(part);
-        } catch (IOException e) {
-            throw order.skipsUnreadable() ? new DamagedFile(String.valueOf(e.getMessage()), e) : e;
+    /** Returns if the restore goes on without this file. */
+    private void failed(BackupFolder holder, Part file, IOException cause) throws IOException {
+        boolean isInterrupted = Thread.currentThread().isInterrupted();
+        if (!(cause instanceof DamagedFile) && !order.skipsUnreadable()) {
+            throw cause;
+        } else if (cause instanceof DamagedFile && !isInterrupted && hasItsLength(holder, file)) {
+            holder.noteDamage(String.valueOf(cause.getMessage()));
+        }
+        String fault =
+                (holder.equals(folder) ? "" : "its ancestor " + PrintableText.all(holder.name()) + " is damaged: ")
+                        + cause.getMessage();
+        if (!order.skipsDamaged() || isInterrupted) {
+            throw damage(folder, fault, true);
+        } else if (holder.equals(folder) && !manifest.needed().contains(file)) {
+            messages.warn(fault + "; a restore does not need it, but the next backup does");
+        } else if (damaged.put(file, fault) == null) {
+            messages.warn(fault);
         }
     }
 
-    private void read(FileChannel channel, Part part, BooleanSupplier isStopped, Turn keys, LongConsumer progress)
+    /** Every command sees that a file is missing or has another length, and that it is back. */
+    private static boolean hasItsLength(BackupFolder holder, Part file) throws IOException {
+        return BackupFolder.damage(List.of(file), holder.files()).isEmpty();
+    }
+
+    /** Accepts the keys of a part that no later backup of the chain has copied again, or found deleted. */
+    private Predicate<Key> currentKeysOf(ChainPart part) {
+        boolean isNewest = part.folder().equals(folder);
+        KeyList list = new KeyList(folder, manifest.keyList(), (piece, cause) -> failed(folder, piece, cause));
+        return key -> {
+            try {
+                boolean isCurrent = isNewest
+                        || list.find(key)
+                                .filter(entry -> entry.generation() == part.generation())
+                                .isPresent();
+                keysCurrent.addAndGet(isCurrent ? 1 : 0);
+                return isCurrent;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        };
+    }
+
+    private void read(
+            FileChannel channel, ChainPart ofChain, BooleanSupplier isStopped, Turn keys, LongConsumer progress)
             throws IOException, InterruptedException {
+        Part part = ofChain.part();
         long count;
-        try (ExportFile file =
-                new ExportFile(new ZstdInputStreamNoFinalizer(new ChannelInput(channel)), order.prefix())) {
+        try (ExportFile file = new ExportFile(
+                new ZstdInputStreamNoFinalizer(new ChannelInput(channel)), order.prefix(), currentKeysOf(ofChain))) {
             for (boolean hasMore = true; hasMore; ) {
                 if (isStopped.getAsBoolean()) {
                     return;

@@ -5,8 +5,11 @@ import dev.stator.ring.text.CountText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides what a backup does with earlier ones. All lists have the oldest first. Pure. */
@@ -48,6 +51,13 @@ final class Retention {
                 .map(Summary::name);
     }
 
+    /** Returns the owner's newest backup that has ended, whatever its state is now. */
+    static Optional<Summary> newestEnded(List<Summary> all, Header fresh) {
+        return ofOwner(all, fresh).stream()
+                .filter(each -> each.state() != Summary.State.INCOMPLETE)
+                .max(Summary.OLDEST_FIRST);
+    }
+
     /** Numbers the name if a backup has it: stores of one name may begin theirs in the same second. */
     static String unusedName(List<Summary> all, String wanted) {
         List<String> used = all.stream().map(Summary::name).toList();
@@ -63,8 +73,9 @@ final class Retention {
      *
      * @param unwanted their names, the newest first
      * @param spared a sentence for each one that stays beyond the wanted number
+     * @param ancestors how many more stay because others build on them
      */
-    record Plan(List<String> unwanted, List<String> spared) {}
+    record Plan(List<String> unwanted, List<String> spared, int ancestors) {}
 
     /**
      * Decides about the backups of its owner that began before one that was completed, so two backups that end at once
@@ -78,7 +89,7 @@ final class Retention {
      *       so they are few.
      * </ol>
      *
-     * Nothing is deleted unless the completed backup is sound.
+     * The ancestors of all backups that stay also stay. Nothing is deleted unless the completed backup is sound.
      */
     static Plan plan(List<Summary> all, Header completed, int keep, Instant now) {
         List<Summary> own = ofOwner(all, completed);
@@ -110,7 +121,33 @@ final class Retention {
                 unwanted.add(each.name());
             }
         }
-        return new Plan(unwanted, spared);
+        Set<String> beyond = Set.copyOf(unwanted);
+        unwanted.removeAll(ancestors(all, name -> !beyond.contains(name)));
+        return new Plan(unwanted, spared, beyond.size() - unwanted.size());
+    }
+
+    /**
+     * Returns the folders that the chosen ones build on. An unreadable folder may build on the newest backup with a key
+     * list before it.
+     */
+    static Set<String> ancestors(List<Summary> all, Predicate<String> isChosen) {
+        Ancestry ancestry = new Ancestry(all);
+        Set<String> needed = new HashSet<>();
+        Optional<Summary> previous = Optional.empty();
+        for (Summary each : all) {
+            if (isChosen.test(each.name())) {
+                Optional<Summary> guessed =
+                        previous.filter(any -> each.header().isEmpty() && each.state() == Summary.State.UNREADABLE);
+                guessed.map(Summary::name).ifPresent(needed::add);
+                guessed.orElse(each)
+                        .header()
+                        .map(ancestry::of)
+                        .orElse(List.of())
+                        .forEach(found -> needed.add(found.name()));
+            }
+            previous = each.contents().filter(Summary.Contents::hasKeyList).isPresent() ? Optional.of(each) : previous;
+        }
+        return needed;
     }
 
     private static String spares(Summary backup) {

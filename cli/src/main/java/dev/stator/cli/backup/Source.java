@@ -8,6 +8,7 @@ import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,16 +17,24 @@ import java.util.Optional;
  * A store that is backed up.
  *
  * @param ranges into how many ranges it divides its lists; 1 if it runs a release without segments
+ * @param hasSums whether the node that was asked lists the sums of keys
  * @param valueBytesMax its limit for one value
  */
-public record Source(StatorClient client, String name, String clusterId, int ranges, long valueBytesMax) {
+public record Source(
+        StatorClient client, String name, String clusterId, int ranges, boolean hasSums, long valueBytesMax) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long SIBLING_BYTES_MIN = 16 << 20;
+
+    /** A page with few values has at most so many keys. One key that lacks its values has them all read. */
+    private static final int COMPARED_KEYS_MAX = 4_000;
 
     /** Asks the store what it is. */
     public static Source of(StatorClient client) throws IOException {
         JsonNode store = description(client);
-        boolean hasSegments = answer(client, "/v1/keys?limit=1&segment=0/1").status() != 400;
+        boolean hasSums =
+                answer(client, "/v1/keys?limit=1&segment=0/1&sums=true").status() != 400;
+        boolean hasSegments =
+                hasSums || answer(client, "/v1/keys?limit=1&segment=0/1").status() != 400;
         int ranges =
                 Math.min(Backup.RANGES_MAX, store.at("/settings/partitions").asInt(1));
         return new Source(
@@ -33,6 +42,7 @@ public record Source(StatorClient client, String name, String clusterId, int ran
                 store.path("name").asText(),
                 store.path("clusterId").asText(),
                 hasSegments ? ranges : 1,
+                hasSums,
                 store.at("/settings/limits/maxValueBytes").asLong());
     }
 
@@ -90,7 +100,23 @@ public record Source(StatorClient client, String name, String clusterId, int ran
 
     /** @param after the cursor of a checkpoint; empty at the start of the range */
     KeyPages pages(int range, int count, String after) {
+        return new KeyPages(client, path(range, count), after);
+    }
+
+    /**
+     * The same with sums. A node of an older release sends all values instead, and no sums.
+     *
+     * @param valuesSince empty for all values
+     */
+    KeyPages pagesWithSums(int range, int count, String after, Optional<Instant> valuesSince) {
+        String options =
+                "&sums=true" + valuesSince.map(time -> "&valuesSince=" + time).orElse("");
+        int limit = valuesSince.isPresent() ? COMPARED_KEYS_MAX : KeyPages.LIMIT_DEFAULT;
+        return new KeyPages(client, path(range, count), options, limit, after);
+    }
+
+    private String path(int range, int count) {
         String scope = count == 1 && ranges == 1 ? "" : "&segment=" + range + "/" + count + "&allReplicas=true";
-        return new KeyPages(client, "/v1/keys?values=true" + scope, after);
+        return "/v1/keys?values=true" + scope;
     }
 }

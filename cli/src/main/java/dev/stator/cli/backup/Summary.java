@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param contents empty without a manifest that can be read
  * @param changed when its newest file was written; {@link #UNKNOWN_TIME} if the destination does not tell
  * @param problem the first file that is damaged or cannot be read, and why
+ * @param flaw what is wrong with a complete backup: an earlier command has found damage, or its key list is not whole
  * @param warnings why the backup may lack acknowledged writes
  * @param restores those that have begun to read the backup, and have not ended
  */
@@ -24,10 +25,19 @@ public record Summary(
         Optional<Contents> contents,
         Instant changed,
         Optional<String> problem,
+        Optional<String> flaw,
         List<String> warnings,
         List<RestoreMarker> restores) {
-    /** The counts of a manifest. */
-    public record Contents(Instant ended, long keys, long bytes, int parts) {
+    /**
+     * The counts of a manifest.
+     *
+     * @param keys that a restore writes
+     * @param bytes of the parts and the key list in this folder
+     * @param copiedKeys in these parts
+     * @param copiedBytes of these parts
+     */
+    public record Contents(
+            Instant ended, long keys, long bytes, int parts, long copiedKeys, long copiedBytes, boolean hasKeyList) {
         String text() {
             return CountText.of(keys, "key") + ", " + CountText.bytesWithDecimal(bytes) + " in "
                     + CountText.of(parts, "part");
@@ -35,7 +45,7 @@ public record Summary(
     }
 
     public enum State {
-        /** It has its manifest, and each part with its length. Only a restore compares checksums. */
+        /** It has its manifest, each part with its length, and complete ancestors. Only a restore compares checksums. */
         COMPLETE,
         INCOMPLETE,
         DAMAGED,
@@ -55,7 +65,22 @@ public record Summary(
 
     /** Describes a folder without a manifest that can be read. */
     static Summary ofProblem(String name, State state, Optional<Header> header, Instant changed, String problem) {
-        return new Summary(name, state, header, Optional.empty(), changed, Optional.of(problem), List.of(), List.of());
+        return new Summary(
+                name,
+                state,
+                header,
+                Optional.empty(),
+                changed,
+                Optional.of(problem),
+                Optional.empty(),
+                List.of(),
+                List.of());
+    }
+
+    /** Returns this complete backup with what is wrong with its chain. */
+    Summary with(Optional<String> damage, Optional<String> anyFlaw) {
+        State judged = damage.isPresent() ? State.DAMAGED : state;
+        return new Summary(name, judged, header, contents, changed, damage, anyFlaw, warnings, restores);
     }
 
     Instant began() {
@@ -77,7 +102,7 @@ public record Summary(
 
     /** Returns whether nothing is known to be missing in the backup. */
     boolean isSound() {
-        return state == State.COMPLETE && warnings.isEmpty();
+        return state == State.COMPLETE && flaw.isEmpty() && warnings.isEmpty();
     }
 
     /** Returns whether a later backup of so many keys may have been made after a mistaken delete. */

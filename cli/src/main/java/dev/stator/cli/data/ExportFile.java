@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Reads keys as a store lists them. Unlike {@link ImportFile}, it takes no other form, and decodes values from the
@@ -23,13 +24,18 @@ public final class ExportFile implements Closeable {
 
     private final JsonParser json;
     private final Optional<Key> prefix;
+    private final Predicate<Key> isCurrent;
     private long keysRead;
     private long keysWanted;
     private long keysWithSiblings;
     private boolean isEnd;
 
-    /** @param prefix of the wanted keys; empty for all */
-    public ExportFile(InputStream lines, String prefix) throws IOException {
+    /**
+     * @param prefix of the wanted keys; empty for all
+     * @param isCurrent is asked once for each key, in the order of the file; only the keys that it accepts are wanted
+     */
+    public ExportFile(InputStream lines, String prefix, Predicate<Key> isCurrent) throws IOException {
+        this.isCurrent = isCurrent;
         this.json = JSON.createParser(lines);
         this.prefix = prefix.isEmpty() ? Optional.empty() : Optional.of(Key.of(prefix));
     }
@@ -38,7 +44,7 @@ public final class ExportFile implements Closeable {
         return keysRead;
     }
 
-    /** Returns how many of the keys that were read have the prefix. */
+    /** Returns how many of the keys that were read are wanted. */
     public long keysWanted() {
         return keysWanted;
     }
@@ -60,7 +66,7 @@ public final class ExportFile implements Closeable {
         return isEnd;
     }
 
-    /** Reads a line. Returns nothing at the end, and for a key without the prefix. */
+    /** Reads a line. Returns nothing at the end, and for a key that is not wanted. */
     Optional<Line.Entry> next() throws IOException {
         try {
             isEnd = json.nextToken() == null;
@@ -75,14 +81,14 @@ public final class ExportFile implements Closeable {
     private Optional<Line.Entry> entry() throws IOException {
         keysRead++;
         Key key = null;
+        boolean isWanted = true;
         List<Version> versions = new ArrayList<>(1);
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             json.nextToken();
-            if (field.equals("key")) {
-                key = Key.of(json.getText());
-            } else if (field.equals("keyBase64")) {
-                key = Key.of(json.getBinaryValue());
-            } else if (field.equals("versions") && (key == null || isWanted(key))) {
+            if (field.equals("key") || field.equals("keyBase64")) {
+                key = field.equals("key") ? Key.of(json.getText()) : Key.of(json.getBinaryValue());
+                isWanted = isCurrent.test(key) && (prefix.isEmpty() || key.startsWith(prefix.get()));
+            } else if (field.equals("versions") && isWanted) {
                 while (json.nextToken() == JsonToken.START_OBJECT) {
                     versions.add(version());
                 }
@@ -90,7 +96,7 @@ public final class ExportFile implements Closeable {
                 json.skipChildren();
             }
         }
-        if (key != null && !isWanted(key)) {
+        if (!isWanted) {
             return Optional.empty();
         } else if (key == null || versions.isEmpty()) {
             throw new IllegalArgumentException("it needs a key and its versions");
@@ -98,10 +104,6 @@ public final class ExportFile implements Closeable {
         keysWanted++;
         keysWithSiblings += versions.size() > 1 ? 1 : 0;
         return Optional.of(new Line.Entry(keysRead, key, versions));
-    }
-
-    private boolean isWanted(Key key) {
-        return prefix.isEmpty() || key.startsWith(prefix.get());
     }
 
     private Version version() throws IOException {

@@ -35,12 +35,14 @@ public final class KeyPages {
      */
     private static final long PAGE_BYTES = 1 << 20;
 
-    private static final int LIMIT_DEFAULT = 1_000;
+    public static final int LIMIT_DEFAULT = 1_000;
 
     private final StatorClient client;
     private final String path;
+    private final String options;
+    private final int limitMax;
     private String after;
-    private long limit = LIMIT_DEFAULT;
+    private long limit;
     private boolean isEnd;
     private boolean mustBeComplete;
     private Optional<String> incomplete = Optional.empty();
@@ -56,10 +58,21 @@ public final class KeyPages {
      * @param after the {@link #cursor} of an earlier list with that path; empty to begin at its start
      */
     public KeyPages(StatorClient client, String path, String after) {
+        this(client, path, "", LIMIT_DEFAULT, after);
+    }
+
+    /**
+     * @param options more of the query; a page is fetched again without them if its node does not know them
+     * @param limitMax of the keys of a page
+     */
+    public KeyPages(StatorClient client, String path, String options, int limitMax, String after) {
         this.client = client;
         this.path = path;
+        this.options = options;
+        this.limitMax = limitMax;
+        this.limit = limitMax;
         this.after = after;
-        this.ahead = Optional.of(client.fetch(nextPath()));
+        this.ahead = Optional.of(client.fetch(nextPath(options)));
     }
 
     /**
@@ -141,16 +154,10 @@ public final class KeyPages {
 
     /** The same as {@link #take}, without decoding the lines. */
     public Page takeBytes() throws ListingFailed, IOException, InterruptedException {
-        StatorClient.Fetched fetched;
-        try {
-            fetched = ahead.orElseGet(() -> client.fetch(nextPath())).get(); // unlike join, an interrupt ends it
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the answer cannot be read", e.getCause());
+        Answer answer = answer(ahead.orElseGet(() -> client.fetch(nextPath(options))));
+        if (answer.status() == 400 && !options.isEmpty() && answer.reason().contains("unknown query parameter")) {
+            answer = answer(client.fetch(nextPath("")));
         }
-        if (fetched instanceof StatorClient.Nothing nothing) {
-            throw new ListingFailed(PrintableText.all(nothing.reason()));
-        }
-        Answer answer = ((StatorClient.Page) fetched).answer();
         if (answer.status() != 200) {
             throw new ListingFailed(PrintableText.all(answer.reason()));
         }
@@ -175,8 +182,8 @@ public final class KeyPages {
             return new Page(body, body.length, body.length == 0 ? 0 : lines + 1, gap);
         }
         after = JSON.readTree(body, last, body.length - last).path("after").asText();
-        limit = lines == 0 ? limit : Math.max(1, PAGE_BYTES * lines / last);
-        ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath()));
+        limit = lines == 0 ? limit : Math.min(limitMax, Math.max(1, PAGE_BYTES * lines / last));
+        ahead = body.length > AHEAD_BYTES_MAX ? Optional.empty() : Optional.of(client.fetch(nextPath(options)));
         return new Page(body, last, lines, gap);
     }
 
@@ -185,14 +192,29 @@ public final class KeyPages {
         return isEnd ? Optional.empty() : Optional.of(after);
     }
 
-    private String nextPath() {
+    private static Answer answer(CompletableFuture<StatorClient.Fetched> asked)
+            throws ListingFailed, InterruptedException {
+        StatorClient.Fetched fetched;
+        try {
+            fetched = asked.get(); // unlike join, an interrupt ends it
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the answer cannot be read", e.getCause());
+        }
+        if (fetched instanceof StatorClient.Nothing nothing) {
+            throw new ListingFailed(PrintableText.all(nothing.reason()));
+        }
+        return ((StatorClient.Page) fetched).answer();
+    }
+
+    private String nextPath(String more) {
         return path
+                + more
                 + (after.isEmpty() ? "" : "&after=" + encoded(after))
-                + (limit < LIMIT_DEFAULT ? "&limit=" + limit : "");
+                + (limit != LIMIT_DEFAULT ? "&limit=" + limit : "");
     }
 
     /** Reads the key of a line. */
-    static Key key(String line) throws IOException {
+    public static Key key(String line) throws IOException {
         return new JsonFields(JSON.readTree(line)).key();
     }
 

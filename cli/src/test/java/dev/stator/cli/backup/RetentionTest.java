@@ -16,7 +16,7 @@ class RetentionTest {
     private static final Instant NOW = Instant.parse("2026-06-30T03:00:00Z");
 
     private static Header header(String name, int hoursAgo) {
-        return new Header(1, name, "cart", "id", "id", NOW.minus(Duration.ofHours(hoursAgo)), 4);
+        return new Header(1, name, "cart", "id", "id", NOW.minus(Duration.ofHours(hoursAgo)), 4, List.of());
     }
 
     private static Summary backup(String name, int hoursAgo, Summary.State state) {
@@ -25,7 +25,8 @@ class RetentionTest {
 
     private static Summary backup(String name, int hoursAgo, Summary.State state, long keys, List<String> warnings) {
         Header header = header(name, hoursAgo);
-        Optional<Summary.Contents> contents = Optional.of(new Summary.Contents(header.began(), keys, 1, 1));
+        Optional<Summary.Contents> contents =
+                Optional.of(new Summary.Contents(header.began(), keys, 1, 1, keys, 1, false));
         return new Summary(
                 name,
                 state,
@@ -33,6 +34,7 @@ class RetentionTest {
                 contents.filter(any -> state != Summary.State.INCOMPLETE),
                 header.began(),
                 Optional.of("a part is missing").filter(any -> state == Summary.State.DAMAGED),
+                Optional.empty(),
                 warnings,
                 List.of());
     }
@@ -125,6 +127,7 @@ class RetentionTest {
                 old.contents(),
                 old.changed(),
                 old.problem(),
+                old.flaw(),
                 List.of(),
                 List.of());
 

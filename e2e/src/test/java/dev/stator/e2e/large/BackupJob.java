@@ -2,16 +2,19 @@ package dev.stator.e2e.large;
 
 import dev.stator.client.StatorClient;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * Compares {@code stator backup} with {@code export}, and {@code restore} with {@code import}, and the users' p99
- * during a backup with that without. Backups go to a directory, and the export is compressed as they are.
+ * during a backup with that without. Backups go to a directory, and the export is compressed as they are. The job
+ * {@code backups} compares an incremental backup with a full one.
  */
 final class BackupJob {
     private static final int ROUNDS = 2;
     private static final int WARM_UP_PHASES = 3;
+    private static final int KEYS_PER_CHANGE = 100;
 
     private final Run run;
     private final Workspace workspace;
@@ -36,11 +39,55 @@ final class BackupJob {
         }
     }
 
+    static void runIncremental(Run run) throws IOException, InterruptedException {
+        try (Workspace workspace = Workspace.open(run, "backups")) {
+            new BackupJob(run, workspace).compareWithFull();
+        }
+    }
+
+    /** The changed keys have consecutive numbers, so they are spread over the whole ring. */
+    private void compareWithFull() throws IOException, InterruptedException {
+        Measured full = backUp("full");
+        run.report().row("backup-full", full.cost(), full.details());
+        long changed = run.data().keys() / KEYS_PER_CHANGE;
+        try (StatorClient client = store.client()) {
+            new Loader(client, run.data()).put(0, changed);
+        }
+        store.settle();
+        Measured next = backUp("next");
+        Map<String, Object> details = next.details();
+        details.put("changedKeys", changed);
+        details.put("timePercent", percent(next.cost().seconds(), full.cost().seconds()));
+        details.put("cpuPercent", percent(next.cost().cpuSeconds(), full.cost().cpuSeconds()));
+        details.put("readPercent", percent((double) next.cost().readBytes(), (double)
+                full.cost().readBytes()));
+        details.put("storedPercent", percent((double) next.storedBytes(), (double) full.storedBytes()));
+        run.report().row("backup-next", next.cost(), details);
+    }
+
+    /** @param cost of the nodes, in the time from the start of the command to its end */
+    private record Measured(Cost cost, long storedBytes) {
+        Map<String, Object> details() {
+            return new LinkedHashMap<>(Map.of("storedBytes", storedBytes));
+        }
+    }
+
+    private Measured backUp(String name) throws IOException, InterruptedException {
+        Meter meter = new Meter(store);
+        store.command("backup", "--to", backups, "--name", name).await();
+        return new Measured(meter.cost(), FileTrees.bytes(Path.of(backups, name)));
+    }
+
+    private static double percent(double part, double whole) {
+        return Report.rounded(100 * part / whole);
+    }
+
     private void compareWithExport() throws IOException, InterruptedException {
         store.command("export", "-f", export).await(); // the nodes compile, and fill their caches
         for (int round = 0; round < ROUNDS; round++) {
             double exported = measure("export", store, 0, "export", "-f", export);
-            measure("backup", store, exported, "backup", "--to", backups, "--keep", "1");
+            FileTrees.delete(Path.of(backups)); // so that the backup is a full one
+            measure("backup", store, exported, "backup", "--to", backups);
         }
     }
 
@@ -62,12 +109,13 @@ final class BackupJob {
 
     /** A whole backup, with the start of its JVM, and then as long without: compactions fall into both periods. */
     private void compareLatencies(StatorClient client, long perSecond) throws IOException, InterruptedException {
+        FileTrees.delete(Path.of(backups));
         store.settle();
         try (Users users = Users.atRate(client, run.data(), perSecond)) {
             Thread.sleep(run.phase().toMillis() / 2);
             var unused = users.takeWindow();
             Meter meter = new Meter(store);
-            store.command("backup", "--to", backups, "--keep", "1").await();
+            store.command("backup", "--to", backups).await();
             Users.Window during = users.takeWindow();
             Cost cost = meter.cost();
             Thread.sleep(Math.round(cost.seconds() * 1_000));

@@ -21,7 +21,8 @@ enum Job {
     IMPORT,
     BATCH,
     BACKUP,
-    RESTORE;
+    RESTORE,
+    BACKUPS;
 
     static Job named(String word) {
         return Stream.of(values())
@@ -63,6 +64,7 @@ enum Job {
             case BATCH -> BatchJob.run(run);
             case BACKUP -> BackupJob.run(run);
             case RESTORE -> RestoreJob.run(run);
+            case BACKUPS -> BackupJob.runIncremental(run);
         }
     }
 }

@@ -39,7 +39,9 @@ import picocli.CommandLine.Option;
             "A backup has every key that was acknowledged before it began. If it is",
             "interrupted, the same command continues it. 'stator restore' reads it.",
             "",
-            "--keep spares a backup that has far more keys than the later ones, and warns.",
+            "A backup is incremental: it copies the keys that have changed since the last",
+            "one, and needs the earlier ones back to a full one. --keep spares those. It also",
+            "spares a backup that has far more keys than the later ones, and warns.",
             "",
             "S3 takes the credentials of the AWS tools: AWS_ACCESS_KEY_ID and",
             "AWS_SECRET_ACCESS_KEY, AWS_PROFILE, or workload identity. AWS_ENDPOINT_URL names",
@@ -76,6 +78,9 @@ public final class BackupCommand extends Subcommand {
             names = "--resume",
             description = "Continue the backup with that --name, even if it is older than 12 hours.")
     private boolean resumes;
+
+    @Option(names = "--full", description = "Copy all keys, so that the backup needs no earlier one.")
+    private boolean isFull;
 
     @Option(
             names = "--keep",
@@ -125,6 +130,8 @@ public final class BackupCommand extends Subcommand {
     private Backup.Order order() throws UsageException {
         if (lists && (name != null || keep != null || share != null || owner != null)) {
             throw new UsageException("--list writes no backup, so it takes no --name, --keep, --share or --owner");
+        } else if (lists && isFull) {
+            throw new UsageException("--list writes no backup, so it takes no --full");
         } else if (json && !lists) {
             throw new UsageException("--json needs --list");
         } else if (keep != null && keep < 1) {
@@ -142,7 +149,8 @@ public final class BackupCommand extends Subcommand {
                     Optional.ofNullable(owner),
                     keep == null ? OptionalInt.empty() : OptionalInt.of(keep),
                     Optional.ofNullable(share).map(Share::parse),
-                    resumes);
+                    resumes,
+                    isFull);
         } catch (IllegalArgumentException e) {
             throw UsageException.because(e);
         }
@@ -174,7 +182,7 @@ public final class BackupCommand extends Subcommand {
             backups.forEach(backup ->
                     terminal.out().println(PrintableText.json(json(backup).toString())));
         } else {
-            Table table = new Table("NAME", "STORE", "CLUSTER-ID", "BEGAN", "KEYS", "SIZE", "STATE");
+            Table table = new Table("NAME", "STORE", "CLUSTER-ID", "BEGAN", "KEYS", "SIZE", "KIND", "STATE");
             for (Summary backup : backups) {
                 table.row(
                         PrintableText.all(backup.name()),
@@ -191,6 +199,7 @@ public final class BackupCommand extends Subcommand {
                         backup.contents()
                                 .map(all -> CountText.bytesWithDecimal(all.bytes()))
                                 .orElse("-"),
+                        backup.header().map(Header::kind).orElse("-"),
                         state(backup) + remark(backup));
             }
             table.print(terminal.out());
@@ -202,12 +211,15 @@ public final class BackupCommand extends Subcommand {
         backup.header().ifPresent(header -> line.put("store", header.store())
                 .put("clusterId", header.clusterId())
                 .put("owner", header.owner())
-                .put("began", header.began().toString()));
+                .put("began", header.began().toString())
+                .put("kind", header.kind()));
+        backup.header().flatMap(Header::base).ifPresent(base -> line.put("base", base.name()));
         backup.contents().ifPresent(all -> line.put("ended", all.ended().toString())
                 .put("keys", all.keys())
                 .put("bytes", all.bytes())
-                .put("parts", all.parts()));
-        backup.problem().ifPresent(fault -> line.put("damage", fault));
+                .put("parts", all.parts())
+                .put("copiedKeys", all.copiedKeys()));
+        backup.problem().or(backup::flaw).ifPresent(fault -> line.put("damage", fault));
         backup.warnings().forEach(reason -> line.withArray("warnings").add(reason));
         return line;
     }
@@ -215,6 +227,7 @@ public final class BackupCommand extends Subcommand {
     private static String remark(Summary backup) {
         return backup.problem()
                 .map(fault -> ": " + PrintableText.all(fault))
+                .or(() -> backup.flaw().map(fault -> ", but " + PrintableText.all(fault)))
                 .or(() -> backup.warnings().stream().findFirst().map(reason -> ", but may lack writes: " + reason))
                 .orElse("");
     }

@@ -85,7 +85,9 @@ public final class RestoreCommand extends Subcommand {
     @Option(names = "--replace", description = "Replace newer values, too.")
     private boolean replaces;
 
-    @Option(names = "--verify", description = "Read and check all parts, and write nothing. It needs no store.")
+    @Option(
+            names = "--verify",
+            description = "Check all parts, also those of ancestors, and write no key. It needs no store.")
     private boolean verifies;
 
     @Option(
