@@ -76,8 +76,11 @@ spec:
                     description: "Backups are written to this location, s3://bucket or s3://bucket/path. Give each store its own."
                     maxLength: 512
                     type: string
+                  full:
+                    description: "If full is true, each backup copies all keys. By default, most backups are incremental, and need earlier ones."
+                    type: boolean
                   keep:
-                    description: "keep is the number of backups of this resource to retain. Older ones are deleted after each backup. By default, all are retained."
+                    description: "keep is the number of backups of this resource to retain. Older ones are deleted after each backup, unless a retained one builds on them. By default, all are retained."
                     maximum: 100000
                     minimum: 1
                     type: integer
@@ -2802,6 +2805,11 @@ spec:
                         description: "warning has the warnings of the backup, such as that it may lack writes."
                         type: string
                     type: object
+                  recentSeconds:
+                    description: "recentSeconds has the durations of the last 30 complete backups, the newest last."
+                    items:
+                      type: integer
+                    type: array
                   unfinished:
                     description: unfinished describes the backup that the next Job continues.
                     properties:

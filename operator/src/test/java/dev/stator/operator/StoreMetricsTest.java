@@ -14,8 +14,8 @@ class StoreMetricsTest {
         BackupStatus.Success success =
                 new BackupStatus.Success("1970-01-01T00:01:00Z", "1970-01-01T00:00:00Z", "first", "s3://backups", null);
         Map<ResourceID, BackupStatus> backups = Map.of(
-                new ResourceID("new", "shop"), new BackupStatus(null, null, null, "1970-01-01T01:00:00Z", null),
-                new ResourceID("stopped", "shop"), new BackupStatus(success, null, null, null, null));
+                new ResourceID("new", "shop"), new BackupStatus(null, null, null, "1970-01-01T01:00:00Z", null, null),
+                new ResourceID("stopped", "shop"), new BackupStatus(success, null, null, null, null, null));
 
         StoreMetrics metrics = new StoreMetrics(Map::of, () -> backups);
 

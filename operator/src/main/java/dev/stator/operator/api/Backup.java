@@ -41,11 +41,17 @@ public record Backup(
 
         @JsonPropertyDescription(
                 "keep is the number of backups of this resource to retain. Older ones are deleted after"
-                        + " each backup. By default, all are retained.")
+                        + " each backup, unless a retained one builds on them. By default, all are retained.")
         @Min(1)
         @Max(100_000)
         @Nullable
         Integer keep,
+
+        @JsonPropertyDescription(
+                "If full is true, each backup copies all keys. By default, most backups are incremental, and need"
+                        + " earlier ones.")
+        @Nullable
+        Boolean full,
 
         @JsonPropertyDescription(TEMPLATE) @Nullable PodSettings template) {
     static final String TEMPLATE =

@@ -2,6 +2,7 @@ package dev.stator.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The results of a store's backups. They stay when Kubernetes deletes their Jobs. */
@@ -24,7 +25,11 @@ public record BackupStatus(
         String dueBy,
 
         @JsonPropertyDescription("unfinished describes the backup that the next Job continues.") @Nullable
-        Unfinished unfinished) {
+        Unfinished unfinished,
+
+        @JsonPropertyDescription("recentSeconds has the durations of the last 30 complete backups, the newest last.")
+        @Nullable
+        List<Long> recentSeconds) {
 
     /** A complete backup. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -44,6 +44,9 @@ public final class BackupObjects {
         });
         command.addAll(List.of("--owner", store.getMetadata().getUid()));
         Optional.ofNullable(backup.keep()).ifPresent(keep -> command.addAll(List.of("--keep", keep.toString())));
+        if (Boolean.TRUE.equals(backup.full())) {
+            command.add("--full");
+        }
         JobSpec job = template.of(command, backup.secretName(), backup.serviceAccountName(), backup.template());
         job.setActiveDeadlineSeconds(RUN_MAX.toSeconds());
         return new CronJobBuilder(named(store))

@@ -80,6 +80,31 @@ class BackupsTest {
     }
 
     @Test
+    void shortIncrementalBackupDoesNotMakeTheNextFullOneOverdue() {
+        cluster.applyAndRest(NIGHTLY);
+
+        for (int minutes : List.of(5, 1)) {
+            jobs.start("of-" + minutes);
+            cluster.pass(Duration.ofMinutes(minutes));
+            jobs.finish("of-" + minutes, "Complete");
+            cluster.rest();
+        }
+
+        assertThat(backup().recentSeconds()).containsExactly(300L, 60L);
+        assertThat(backup().dueBy()).isEqualTo("2026-01-01T04:10:00Z");
+    }
+
+    @Test
+    void backupsAreFullOnlyOnRequest() {
+        cluster.applyAndRest(NIGHTLY);
+        assertThat(arguments()).doesNotContain("--full");
+
+        cluster.applyAndRest(NIGHTLY.replace("schedule:", "full: true, schedule:"));
+
+        assertThat(arguments()).contains("--full");
+    }
+
+    @Test
     void jobWithOtherArgumentsIsNoBackup() {
         cluster.applyAndRest(NIGHTLY);
 
@@ -201,6 +226,19 @@ class BackupsTest {
 
     private BackupStatus backup() {
         return requireNonNull(cluster.status().backup());
+    }
+
+    private List<String> arguments() {
+        return jobs.cronJob()
+                .orElseThrow()
+                .getSpec()
+                .getJobTemplate()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .get(0)
+                .getArgs();
     }
 
     private List<String> policies() {

@@ -30,8 +30,11 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
     private static final String CONDITION = "BackedUp";
     private static final String FAILED = "BackupFailed";
 
-    /** A backup is overdue this long after its time in the schedule, plus twice the duration of the last one. */
+    /** A backup is overdue this long after its time in the schedule, plus twice the longest recent duration. */
     private static final Duration DELAY_MAX = Duration.ofHours(1);
+
+    /** One of so many backups is a full one, which takes far longer than the incremental ones. */
+    private static final int DURATIONS_MAX = 30;
 
     /** Adds the backups to a new status of the store. Results of Jobs that are gone come from its last status. */
     public KeyValueStoreStatus addTo(KeyValueStoreStatus status, KeyValueStore store, Instant now) {
@@ -45,13 +48,15 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
         Optional<String> since = Optional.of(before.map(BackupStatus::expectedSince)
                         .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString()))
                 .filter(time -> rest.isEmpty());
-        Optional<Instant> due = since.map(time -> dueBy(Instant.parse(time), success));
+        List<Long> seconds = recentSeconds(before, success);
+        Optional<Instant> due = since.map(time -> dueBy(Instant.parse(time), success, seconds));
         return status.with(new BackupStatus(
                         success.orElse(null),
                         failure.orElse(null),
                         since.orElse(null),
                         due.map(Instant::toString).orElse(null),
-                        UnfinishedBackup.of(before, runs, now).orElse(null)))
+                        UnfinishedBackup.of(before, runs, now).orElse(null),
+                        seconds.isEmpty() ? null : seconds))
                 .with(finding(success, failure, due.filter(now::isAfter)).as(CONDITION, store, now));
     }
 
@@ -117,14 +122,22 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
                         run.warning().orElse(null)));
     }
 
+    private static List<Long> recentSeconds(Optional<BackupStatus> before, Optional<Success> last) {
+        List<Long> seconds =
+                new ArrayList<>(before.map(BackupStatus::recentSeconds).orElse(List.of()));
+        last.filter(success -> seconds.isEmpty() || !last.equals(before.map(BackupStatus::lastSuccess)))
+                .map(success -> Duration.between(Instant.parse(success.startedAt()), Instant.parse(success.time())))
+                .ifPresent(took -> seconds.add(took.toSeconds()));
+        return List.copyOf(seconds.subList(Math.max(0, seconds.size() - DURATIONS_MAX), seconds.size()));
+    }
+
     /** With a schedule that cannot be used, a backup is overdue at once. */
-    private Instant dueBy(Instant since, Optional<Success> last) {
+    private Instant dueBy(Instant since, Optional<Success> last, List<Long> recentSeconds) {
         Instant from = last.map(success -> Instant.parse(success.time()))
                 .filter(since::isBefore)
                 .orElse(since);
-        Duration took = last.map(
-                        success -> Duration.between(Instant.parse(success.startedAt()), Instant.parse(success.time())))
-                .orElse(Duration.ZERO);
+        Duration took =
+                Duration.ofSeconds(recentSeconds.stream().max(Long::compare).orElse(0L));
         return BackupSchedule.next(spec, from)
                 .map(next -> next.plus(DELAY_MAX).plus(took.multipliedBy(2)))
                 .orElse(from);

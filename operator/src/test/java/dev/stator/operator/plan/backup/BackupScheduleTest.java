@@ -84,6 +84,6 @@ class BackupScheduleTest {
     }
 
     private static Backup backup(String schedule, String zone) {
-        return new Backup(schedule, zone, "s3://backups", null, null, null, null);
+        return new Backup(schedule, zone, "s3://backups", null, null, null, null, null);
     }
 }
