@@ -8,7 +8,6 @@ import dev.stator.cli.backup.Destination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Makes chains of backups in a directory, damages them, and restores them. */
 class IncrementalBackupTest {
     private static final Instant LONG_AGO = Instant.EPOCH.plusSeconds(1);
-    private static final Instant AFTER_ALL_BACKUPS = Instant.now().plus(Duration.ofDays(1));
+    private static final Instant AFTER_ALL_BACKUPS = Instant.parse("2999-01-01T00:00:00Z");
 
     @TempDir
     private Path directory;
