@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.cli.InProcessCommand;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
