@@ -26,13 +26,14 @@ final class BlobFiles {
     private static final long COLLECTING_LOOK_MILLIS = 50;
 
     /** The options of RocksDB that change. A share of 0 collects nothing. */
-    private record Setting(long blobBytesMin, double oldestShare) {}
+    private record Setting(long blobBytesMin, double oldestShare, long shrinkage) {}
 
     private final RocksDatabase database;
     private final RocksOptions options;
+    private final long baseLevelBytes;
     private final Worker thread = new Worker("rocks-blobs", this::steerUntilClosed);
     private final CountDownLatch closing = new CountDownLatch(1);
-    private Setting setting = new Setting(BlobPolicy.LARGE_BYTES, 0);
+    private Setting setting = new Setting(BlobPolicy.LARGE_BYTES, 0, 1);
     private long compactionsSeen;
     private long compactionsCollected;
     private boolean hasFailed;
@@ -41,6 +42,8 @@ final class BlobFiles {
     BlobFiles(RocksDatabase database, RocksOptions options) {
         this.database = database;
         this.options = options;
+        this.baseLevelBytes = Memtables.of(Family.RECORDS, options.writeBufferBytes(), options.writeBuffersMax())
+                .baseLevelBytes();
     }
 
     void start() {
@@ -81,7 +84,8 @@ final class BlobFiles {
         }
         double share = isDue ? policy.oldestShare() : 0;
         boolean isNear = share >= setting.oldestShare() * 0.8 && share <= setting.oldestShare() * 1.25;
-        return set(new Setting(policy.blobBytesMin(), isNear ? setting.oldestShare() : share)) && isDue;
+        return set(new Setting(policy.blobBytesMin(), isNear ? setting.oldestShare() : share, policy.shrinkage()))
+                && isDue;
     }
 
     private long property(String name) {
@@ -94,6 +98,8 @@ final class BlobFiles {
             if (hasFailed || !wanted.equals(setting)) {
                 database.change(MutableColumnFamilyOptions.builder()
                         .setMinBlobSize(wanted.blobBytesMin())
+                        .setMaxBytesForLevelBase(baseLevelBytes / wanted.shrinkage())
+                        .setTargetFileSizeBase(options.tableBytes() / wanted.shrinkage())
                         .setEnableBlobGarbageCollection(wanted.oldestShare() > 0)
                         .setBlobGarbageCollectionAgeCutoff(wanted.oldestShare())
                         .setBlobGarbageCollectionForceThreshold(0) // the garbage may lie behind files without any

@@ -26,6 +26,8 @@ record BlobPolicy(
     private static final double FULL_SHARE = 0.9;
     private static final double OLDEST_SHARE_MAX = 0.25;
     private static final long FILES_ALWAYS_ALLOWED = 1024;
+    private static final long SHRINKAGE_MAX = 16;
+    private static final long SHRUNK_TABLE_BYTES_MIN = 1 << 20;
 
     /**
      * The size from which a record goes to a blob file. A database that fits into the block cache keeps small records
@@ -37,6 +39,16 @@ record BlobPolicy(
             return LARGE_BYTES;
         }
         return Math.max(SMALL_BYTES, Math.min(Long.highestOneBit(live / SMALL_BLOBS_MAX), LARGE_BYTES));
+    }
+
+    /**
+     * By how much tables and levels are smaller than without blobs: a power of two. A flush whose values go to a blob
+     * file writes a small table. With a base level of the usual size, each compaction of a few such tables would
+     * rewrite many times as many keys.
+     */
+    long shrinkage() {
+        long most = Math.min(SHRINKAGE_MAX, options.tableBytes() / SHRUNK_TABLE_BYTES_MIN);
+        return Long.highestOneBit(Math.max(1, Math.min(most, 1 + blobBytes / Math.max(1, tableBytes))));
     }
 
     /**
@@ -65,7 +77,7 @@ record BlobPolicy(
      * collection writes a file for each table, so it lowers their number only if it takes more than that.
      */
     private boolean hasTooManyFiles() {
-        long needed = 8 * tableBytes / options.tableBytes() + 2 * blobBytes / options.writeBufferBytes();
+        long needed = 8 * shrinkage() * tableBytes / options.tableBytes() + 2 * blobBytes / options.writeBufferBytes();
         return files > FILES_ALWAYS_ALLOWED + needed && oldestShare() >= OLDEST_SHARE_MAX;
     }
 }

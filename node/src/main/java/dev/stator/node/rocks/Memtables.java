@@ -14,6 +14,9 @@ record Memtables(long bytes, int perFlush, int most) {
     private static final int PER_FLUSH_MAX = 8;
     private static final long FLUSH_BYTES_MIN = 1024 * 1024;
 
+    /** As many as RocksDB collects in level 0. */
+    private static final int FLUSHES_PER_BASE_LEVEL = 4;
+
     /**
      * Records, notes and leaves share the write buffers. Hints take up to one more, while a peer is down: they can come
      * as fast as records, and a family whose memtables are full stops the writes of all.
@@ -34,6 +37,10 @@ record Memtables(long bytes, int perFlush, int most) {
 
     long flushBytes() {
         return bytes * perFlush;
+    }
+
+    long baseLevelBytes() {
+        return FLUSHES_PER_BASE_LEVEL * flushBytes();
     }
 
     /** A large value or an index build soon fills a small memtable. With two, the next write would wait for a flush. */

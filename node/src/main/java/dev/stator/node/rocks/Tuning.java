@@ -58,9 +58,6 @@ final class Tuning implements AutoCloseable {
     private static final double DELETED_SHARE = 0.5;
     private static final int TABLES_COMPACTED_MAX = 12;
 
-    /** As many as RocksDB collects in level 0. */
-    private static final int FLUSHES_PER_BASE_LEVEL = 4;
-
     /** A cached blob is one record, while a cached block holds its neighbours too. So blobs need the smaller part. */
     private static final int BLOB_CACHE_DIVISOR = 4;
 
@@ -140,7 +137,7 @@ final class Tuning implements AutoCloseable {
                 .setWriteBufferSize(memtables.bytes())
                 .setMinWriteBufferNumberToMerge(memtables.perFlush())
                 .setMaxWriteBufferNumber(memtables.most())
-                .setMaxBytesForLevelBase(FLUSHES_PER_BASE_LEVEL * memtables.flushBytes())
+                .setMaxBytesForLevelBase(memtables.baseLevelBytes())
                 .setTargetFileSizeBase(options.tableBytes())
                 .setMaxCompactionBytes(TABLES_COMPACTED_MAX * options.tableBytes())
                 .setLevelCompactionDynamicLevelBytes(true)

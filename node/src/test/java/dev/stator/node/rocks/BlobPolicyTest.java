@@ -18,6 +18,18 @@ class BlobPolicyTest {
     }
 
     @Test
+    void levelsShrinkWithTheShareOfTheDataThatTablesHold() {
+        RocksOptions smallDisk = RocksOptions.of(64 * MIB, 16 * MIB, 2, GIB / 2);
+
+        assertThat(ofTables(0).shrinkage()).isOne();
+        assertThat(new BlobPolicy(OPTIONS, 100 * GIB, 8 * GIB, 0, 0, 0).shrinkage())
+                .isOne();
+        assertThat(new BlobPolicy(OPTIONS, GIB, 4 * GIB, 0, 0, 0).shrinkage()).isEqualTo(4);
+        assertThat(new BlobPolicy(OPTIONS, 0, GIB, 0, 0, 0).shrinkage()).isEqualTo(16);
+        assertThat(new BlobPolicy(smallDisk, 0, GIB / 4, 0, 0, 0).shrinkage()).isEqualTo(2);
+    }
+
+    @Test
     void fullerDiskAllowsLessGarbage() {
         assertThat(withGarbage(30, 0.2).isCollectionDue(false)).isFalse();
         assertThat(withGarbage(35, 0.2).isCollectionDue(false)).isTrue();
