@@ -3,6 +3,7 @@ package dev.stator.cli.backup;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.stator.cli.data.ExportFile;
 import dev.stator.cli.data.Import;
+import dev.stator.cli.data.LongLines;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.data.ProgressLine;
 import dev.stator.ring.Key;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -31,14 +30,15 @@ import java.util.function.Predicate;
  *       ancestors are not complete.
  *   <li>It leaves a {@link RestoreMarker} until it has ended.
  *   <li>It fetches several parts at a time, and compares the checksum of each before it reads a key of it.
- *   <li>The parts take turns at one {@link Import}. So the writes spread over the ring, and the memory is bounded.
+ *   <li>Each part has a thread that gives its keys to one {@link Import}. {@link LongLines} bounds their memory.
  *   <li>It reads the parts of the ancestors too, and takes a key from the backup that the {@link KeyList} names. So
  *       each key is written once, in any order, and a deleted one is not written.
  * </ol>
  */
 public final class Restore {
-    private static final int PARTS_AT_ONCE = 4;
-    private static final int KEYS_PER_TURN = 128;
+    private static final int PARTS_AT_ONCE =
+            PartOrder.atOnce(Runtime.getRuntime().availableProcessors());
+    private static final int KEYS_PER_TURN = 100;
 
     /**
      * What the user asks for.
@@ -58,7 +58,7 @@ public final class Restore {
     private final Messages messages;
     private final List<ChainPart> parts;
     private final Optional<String> damageOfAncestors;
-    private final Lock turn = new ReentrantLock(true);
+    private LongLines longLines = new LongLines(() -> {});
     private final AtomicLong keysRead = new AtomicLong();
     private final AtomicLong keysCurrent = new AtomicLong();
     private final AtomicLong keysWanted = new AtomicLong();
@@ -169,6 +169,7 @@ public final class Restore {
     /** Begins to write the keys. It returns when all are under way, or the import has stopped. */
     public void writeTo(Import store, Target target) throws IOException, InterruptedException {
         RestoreMarker.begin(folder, target, order);
+        longLines = new LongLines(store::awaitRoom);
         read(store::isStopped, file -> store.add(file, KEYS_PER_TURN));
     }
 
@@ -221,7 +222,7 @@ public final class Restore {
                 Math.max(1, parts.stream().mapToLong(each -> each.part().keys()).sum());
         ProgressLine line = new ProgressLine(messages::progress);
         LongConsumer progress = all -> line.show(all, Optional.of(all / (double) total));
-        Parallel.forEach(parts, PARTS_AT_ONCE, part -> {
+        Parallel.forEach(PartOrder.spread(parts, each -> each.part().sha256()), PARTS_AT_ONCE, part -> {
             if (isStopped.getAsBoolean()) {
                 return;
             }
@@ -285,17 +286,18 @@ public final class Restore {
         Part part = ofChain.part();
         long count;
         try (ExportFile file = new ExportFile(
-                new ZstdInputStreamNoFinalizer(new ChannelInput(channel)), order.prefix(), currentKeysOf(ofChain))) {
+                longLines.inTurns(new ZstdInputStreamNoFinalizer(new ChannelInput(channel))),
+                order.prefix(),
+                currentKeysOf(ofChain))) {
             for (boolean hasMore = true; hasMore; ) {
                 if (isStopped.getAsBoolean()) {
                     return;
                 }
                 long before = file.keysRead();
-                turn.lockInterruptibly();
                 try {
                     hasMore = keys.take(file);
                 } finally {
-                    turn.unlock();
+                    longLines.endTurn();
                 }
                 progress.accept(keysRead.addAndGet(file.keysRead() - before));
             }
