@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,36 @@ class MixedReleasesIT {
         }
     }
 
+    @Test
+    void lostDisksOfEitherVersionAreRefilledFromTheOther() throws Exception {
+        Shell released = Shell.in(directory, release().built());
+        Path javaOptions = Files.createFile(directory.resolve("java-options"));
+        released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
+        Map<String, byte[]> written = new TreeMap<>();
+        try (Cluster cluster = Cluster.up(released, directory, Cluster.FIVE.replace("replicas: 5", "replicas: 3"))) {
+            putAndRead(cluster, written);
+            cluster.awaitFullReplication();
+            long bytes =
+                    written.values().stream().mapToLong(value -> value.length).sum();
+
+            cluster.stop(0);
+            startUpgraded(cluster, cluster.node(0), javaOptions, "--wipe");
+            awaitRefill(cluster, 0, bytes);
+            cluster.stop(1);
+            Files.writeString(javaOptions, "");
+            cluster.inProcess("start", cluster.node(1).name(), "--wipe").orFail();
+            awaitRefill(cluster, 1, bytes);
+
+            cluster.stop(2);
+            putAndRead(cluster, written);
+        }
+    }
+
+    private static void awaitRefill(Cluster cluster, int index, long bytes) {
+        Eventually.await("the refill").until(() -> cluster.metric(index, "stator_transfer_bytes_total") >= bytes);
+        cluster.awaitFullReplication();
+    }
+
     /** Adds ten values that are large enough for blob files, and reads all. */
     private void putAndRead(Cluster cluster, Map<String, byte[]> written) throws InterruptedException {
         try (StatorClient client = cluster.patientClient()) {
@@ -211,12 +242,15 @@ class MixedReleasesIT {
     }
 
     /** Java reads the file of options at each start, and the last class path counts. */
-    private void startUpgraded(Cluster cluster, Cluster.Node node, Path javaOptions) throws IOException {
+    private void startUpgraded(Cluster cluster, Cluster.Node node, Path javaOptions, String... flags)
+            throws IOException {
         try (var jars = Files.newDirectoryStream(Path.of("../cli/target/lib"), "stator-node-*.jar")) {
             Path jar = jars.iterator().next().toRealPath();
             Path loaded = directory.resolve(node.name() + ".classes");
             Files.writeString(javaOptions, "-cp '" + jar + "' '-Xlog:class+load:file=" + loaded + "'");
-            cluster.inProcess("start", node.name()).orFail();
+            String[] words =
+                    Stream.concat(Stream.of(node.name()), Stream.of(flags)).toArray(String[]::new);
+            cluster.inProcess("start", words).orFail();
             assertThat(loaded)
                     .content()
                     .contains("NodeMain source: " + jar.toFile().toURI());

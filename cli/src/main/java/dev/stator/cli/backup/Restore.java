@@ -36,8 +36,6 @@ import java.util.function.Predicate;
  * </ol>
  */
 public final class Restore {
-    private static final int PARTS_AT_ONCE =
-            PartOrder.atOnce(Runtime.getRuntime().availableProcessors());
     private static final int KEYS_PER_TURN = 100;
 
     /**
@@ -222,7 +220,10 @@ public final class Restore {
                 Math.max(1, parts.stream().mapToLong(each -> each.part().keys()).sum());
         ProgressLine line = new ProgressLine(messages::progress);
         LongConsumer progress = all -> line.show(all, Optional.of(all / (double) total));
-        Parallel.forEach(PartOrder.spread(parts, each -> each.part().sha256()), PARTS_AT_ONCE, part -> {
+        int atOnce = PartOrder.atOnce(
+                Runtime.getRuntime().availableProcessors(),
+                manifest.backup().base().isPresent());
+        Parallel.forEach(PartOrder.spread(parts, each -> each.part().sha256()), atOnce, part -> {
             if (isStopped.getAsBoolean()) {
                 return;
             }
