@@ -96,12 +96,12 @@ final class PageServer {
 
     private static Deque<Key> keysToSend(Storage.Scan.Page metadata, Set<Long> held) {
         Deque<Key> keys = new ArrayDeque<>();
-        Key resumeAfter = metadata.resumeAfter().orElse(null);
+        Optional<Key> resumeAfter = metadata.resumeAfter();
         for (Storage.Entry entry : metadata.entries()) {
             boolean isHeld = entry.record() instanceof Storage.Lookup.Found found
                     && held.contains(
                             PageRequest.digest(entry.key(), found.record().state()));
-            if (!isHeld || entry.key().equals(resumeAfter)) {
+            if (!isHeld || resumeAfter.equals(Optional.of(entry.key()))) {
                 keys.add(entry.key());
             }
         }
