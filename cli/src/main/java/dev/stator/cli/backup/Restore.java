@@ -179,7 +179,7 @@ public final class Restore {
     /** Reads all keys, and the key list. Only the next backup needs the key list of a full one. */
     public void verify() throws IOException, InterruptedException {
         read(() -> false, file -> file.skip(KEYS_PER_TURN));
-        Parallel.forEach(order.share().of(KeyList.Piece.parts(manifest.keyList())), PARTS_AT_ONCE, piece -> {
+        Parallel.forEach(order.share().of(KeyList.Piece.parts(manifest.keyList())), partsAtOnce(), piece -> {
             try (FileChannel channel = folder.open(piece)) {
                 piece.requireIn(channel);
             } catch (IOException e) {
@@ -215,15 +215,17 @@ public final class Restore {
         boolean take(ExportFile file) throws IOException, InterruptedException;
     }
 
+    private int partsAtOnce() {
+        boolean isIncremental = manifest.backup().base().isPresent();
+        return PartOrder.atOnce(Runtime.getRuntime().availableProcessors(), isIncremental);
+    }
+
     private void read(BooleanSupplier isStopped, Turn keys) throws IOException, InterruptedException {
         long total =
                 Math.max(1, parts.stream().mapToLong(each -> each.part().keys()).sum());
         ProgressLine line = new ProgressLine(messages::progress);
         LongConsumer progress = all -> line.show(all, Optional.of(all / (double) total));
-        int atOnce = PartOrder.atOnce(
-                Runtime.getRuntime().availableProcessors(),
-                manifest.backup().base().isPresent());
-        Parallel.forEach(PartOrder.spread(parts, each -> each.part().sha256()), atOnce, part -> {
+        Parallel.forEach(PartOrder.spread(parts, each -> each.part().sha256()), partsAtOnce(), part -> {
             if (isStopped.getAsBoolean()) {
                 return;
             }
