@@ -20,6 +20,8 @@ class PartOrderTest {
 
     @Test
     void partsAtOnceFollowTheProcessorsWithinLimits() {
-        assertThat(IntStream.of(1, 6, 64).map(PartOrder::atOnce)).containsExactly(4, 6, 8);
+        assertThat(IntStream.of(1, 6, 64).map(processors -> PartOrder.atOnce(processors, false)))
+                .containsExactly(4, 6, 8);
+        assertThat(PartOrder.atOnce(64, true)).isEqualTo(4);
     }
 }
