@@ -45,7 +45,7 @@ public record Summary(
     }
 
     public enum State {
-        /** It has its manifest, each part with its length, and complete ancestors. Only a restore compares checksums. */
+        /** It has its manifest, each part with its length, and complete ancestors. Checksums are not compared. */
         COMPLETE,
         INCOMPLETE,
         DAMAGED,

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Says in which leaves of a partition some owners have the same live versions. A scan that one of them begins afterwards
- * finds each of these versions or a later one, so it answers for all of them. Pure.
+ * Says in which leaves of a partition some owners have the same live versions. A scan that one of them begins
+ * afterwards finds each of these versions or a later one, so it answers for all of them. Pure.
  */
 final class LeafAgreement {
     private final int partitions;

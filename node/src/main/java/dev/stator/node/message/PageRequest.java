@@ -28,7 +28,7 @@ public record PageRequest(RequestId id, Fence fence, int partition, Optional<Key
         this(id, fence, partition, after, List.of());
     }
 
-    /** A hash of a key and its whole state. Unlike a Merkle sum it covers known dots, recent writes and old tombstones. */
+    /** A hash of a key and its whole state. A Merkle sum would omit known dots, recent writes and old tombstones. */
     public static long digest(Key key, KeyState state) {
         return key.position() ^ state.digest();
     }

@@ -23,7 +23,7 @@ public record TransferRate(long bytesPerSecond, double replicasPerSecond) {
                 : OptionalLong.empty();
     }
 
-    /** Returns words to append to a progress, such as " at 41.5 MB/s, about 3 min left"; none while nothing is copied. */
+    /** Returns words such as " at 41.5 MB/s, about 3 min left", or none while nothing is copied. */
     public String describe(int replicasLeft) {
         OptionalLong seconds = secondsFor(replicasLeft);
         return seconds.isEmpty()
