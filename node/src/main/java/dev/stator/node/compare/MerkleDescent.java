@@ -13,9 +13,8 @@ import java.util.stream.IntStream;
  * Narrows differing leaves down to small arcs, and reconciles these:
  *
  * <ol>
- *   <li>An arc with few keys, or with none at one side, is reconciled as a whole.
- *       A link sends neighbouring leaves as one arc if the other store has none of their
- *       keys, so that they arrive as long runs.
+ *   <li>An arc with few keys, or with none at one side, is reconciled as a whole. A link sends neighbouring
+ *       leaves as one arc if the other store has none of their keys, so that they arrive as long runs.
  *   <li>Of any other arc, the sums of its {@value Arc#PARTS} parts are compared. No record is read for that.
  *   <li>If most parts differ, the arc is reconciled as a whole. That includes a side that cannot tell its sums, such as
  *       an older release. Otherwise each differing part is treated as the arc was.
