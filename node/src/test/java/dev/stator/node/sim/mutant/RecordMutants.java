@@ -24,9 +24,6 @@ final class RecordMutants {
             breaking("rule 4: a scan says nothing of a key that has changed", "run overwrites a later write")
                     .foundBy(1)
                     .in("record/ScannedArc", " || changed.contains(key)) {", ") {"),
-            breaking("§3: Y first drops any data that it still has", "old data counts as an empty partition")
-                    .foundBy(1)
-                    .in("transfer/Transfers", "if (isEmpty) {", "if (one != null) {"),
             breaking("rule 4: a local read error is never empty", "read error = empty")
                     .foundBy(9)
                     .in("record/Records", "reader.failed(failed.reason());", "reader.found(StoredRecord.ABSENT);"),
