@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -48,6 +49,7 @@ public final class Coordinator {
     private final OperationContext context;
     private final Set<Heard> heard = new LinkedHashSet<>();
     private final BackgroundPace pace;
+    private BooleanSupplier hasOlderLink = () -> false;
 
     /**
      * @param ownReplica the replica of this shard. A node that coordinates during its own move keeps two records of a
@@ -75,6 +77,11 @@ public final class Coordinator {
     /** {@code to} learns the key of each write that may be applied, when the write ends. */
     public void reportWrites(Consumer<Key> to) {
         context.writeReport = to;
+    }
+
+    /** {@code hasOlderLink} tells whether a linked store runs a release without patches (PROTOCOL rule 40). */
+    public void refusePatchesWhile(BooleanSupplier hasOlderLink) {
+        this.hasOlderLink = hasOlderLink;
     }
 
     /** Brings a state, or a run of them, from a linked store to its owners. {@code then} may run inside the call. */
@@ -137,6 +144,14 @@ public final class Coordinator {
             then.accept(context.rejected(WriteOutcome.Why.NOT_READY));
             return;
         }
+        if (request.isPatch() && context.settings.keepsLastOnly()) {
+            then.accept(new WriteOutcome.NoPatches());
+            return;
+        }
+        if (request.isPatch() && hasOlderNodes(view)) {
+            then.accept(context.rejected(WriteOutcome.Why.OLDER_RELEASE));
+            return;
+        }
         long began = nowNanos();
         if (!context.limit.admits(began)) {
             context.telemetry.count(Telemetry.Counter.SHED);
@@ -151,6 +166,15 @@ public final class Coordinator {
         };
         Clock.Ticks deadline = context.clock.monotonic().plusMillis(timeoutMillis);
         begin(write, client, deadline, done);
+    }
+
+    private boolean hasOlderNodes(ClusterView view) {
+        for (DiskId node : context.network.nodesWithoutPatches()) {
+            if (view.isAdmitted(node)) {
+                return true;
+            }
+        }
+        return hasOlderLink.getAsBoolean();
     }
 
     private void begin(ClientWrite write, Requester client, Clock.Ticks deadline, Consumer<WriteOutcome> done) {

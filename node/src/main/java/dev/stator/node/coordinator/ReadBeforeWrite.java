@@ -23,6 +23,9 @@ import java.util.Map;
  *       silent.
  *   <li>If owners are slow, a write without a condition goes on with the answers that it has.
  * </ol>
+ *
+ * <p>A merge patch asks for the bytes too, since it keeps versions that this node may lack (rule 37). One in {@value
+ * #PATCHES_PER_CLEANUP} asks all owners and waits for them until the hedge time, to drop field tombstones (rule 39).
  */
 final class ReadBeforeWrite {
     /** The operation that asks. It stops the asking when it goes on. */
@@ -37,6 +40,8 @@ final class ReadBeforeWrite {
         void stale();
     }
 
+    private static final int PATCHES_PER_CLEANUP = 8;
+
     private final OperationContext context;
     private final Route route;
     private final ClientWrite write;
@@ -46,6 +51,7 @@ final class ReadBeforeWrite {
     private final Map<RequestId, DiskId> asking = new LinkedHashMap<>(4);
     private List<DiskId> notAsked = List.of();
     private Clock.Ticks begun; // when the first owner was asked
+    private boolean isHedged;
     private boolean isStopped;
 
     ReadBeforeWrite(
@@ -65,7 +71,7 @@ final class ReadBeforeWrite {
     }
 
     void start() {
-        context.searchHints(route, write.key(), false, untilStartBy() / 2, this::askOwners);
+        context.searchHints(route, write.key(), write.isMergePatch(), untilStartBy() / 2, this::askOwners);
     }
 
     private void askOwners(HintAnswers hints) {
@@ -74,13 +80,23 @@ final class ReadBeforeWrite {
         }
         asked.addHints(hints, route.readers().contains(context.self()) ? List.of(context.self()) : List.of());
         notAsked = context.otherReaders(route);
+        boolean asksAll = isCleanup();
+        if (asksAll) {
+            asked.askAll(notAsked.size());
+        }
         if (isDone()) {
             driver.asked();
             return;
         }
         begun = context.clock.monotonic();
-        ask(hints.isComplete() ? asked.wanted() : notAsked.size());
-        driver.after(Math.min(context.hedgeMillis(), untilStartBy() / 2), () -> {
+        long hedgeMillis = context.hedgeMillis() + (asksAll ? farthestMillis() : 0);
+        ask(hints.isComplete() && !asksAll ? asked.wanted() : notAsked.size());
+        driver.after(Math.min(hedgeMillis, untilStartBy() / 2), () -> {
+            isHedged = true;
+            if (asksAll && isDone()) {
+                driver.asked();
+                return;
+            }
             context.telemetry.count(Telemetry.Counter.HEDGE);
             ask(notAsked.size());
             long half = untilStartBy() / 2; // after that time the key is not taken
@@ -88,6 +104,23 @@ final class ReadBeforeWrite {
             long patience = context.patienceMillis(context.route(write.key()).view(), asking.values());
             driver.after(isPlain ? Math.min(half, patience) : half, driver::asked);
         });
+    }
+
+    /** The identity chooses these patches, since the record is not read yet. */
+    private boolean isCleanup() {
+        return write.isMergePatch()
+                && write.identity().bits() % PATCHES_PER_CLEANUP == 0
+                && !attempt.askFirst()
+                && route.placement().move().isEmpty()
+                && route.readers().contains(context.self())
+                && notAsked.stream().allMatch(route.view()::isReachable);
+    }
+
+    private int farthestMillis() {
+        return notAsked.stream()
+                .mapToInt(context.network::roundTripMillis)
+                .max()
+                .orElse(0);
     }
 
     private long untilStartBy() {
@@ -102,13 +135,18 @@ final class ReadBeforeWrite {
         for (DiskId target : targets) {
             RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> answered(target, reply));
             asking.put(id, target);
-            context.network.send(target, new Request.Ask(id, route.fence(), write.key(), timeout));
+            context.network.send(
+                    target,
+                    write.isMergePatch()
+                            ? new Request.Read(id, route.fence(), write.key(), timeout, 0)
+                            : new Request.Ask(id, route.fence(), write.key(), timeout));
         }
     }
 
     private void answered(DiskId from, Reply reply) {
         asking.remove(reply.id());
-        if (reply instanceof Reply.State state) {
+        if (reply instanceof Reply.State state
+                && (!write.isMergePatch() || state.state().isIntact())) {
             context.latency.add(context.clock.monotonic().nanosSince(begun));
             asked.add(from, state.state());
         } else if (reply.isStale()) {
@@ -123,7 +161,8 @@ final class ReadBeforeWrite {
     }
 
     private boolean isDone() {
-        return asked.isEnough() && asked.isConclusive() || asking.isEmpty() && notAsked.isEmpty();
+        boolean isAwaited = asked.awaitsFurtherOwners() && !isHedged;
+        return asked.isEnough() && asked.isConclusive() && !isAwaited || asking.isEmpty() && notAsked.isEmpty();
     }
 
     /** Later answers are ignored. */

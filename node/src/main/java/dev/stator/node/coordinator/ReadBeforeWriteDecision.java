@@ -27,6 +27,7 @@ final class ReadBeforeWriteDecision {
     private HintAnswers searched = HintAnswers.NOT_NEEDED;
     private List<DiskId> ownersHere = List.of();
     private @Nullable KeyState ownBefore;
+    private int otherOwners = -1; // if all of them are asked
 
     /**
      * @param wanted how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition, or 0
@@ -71,6 +72,22 @@ final class ReadBeforeWriteDecision {
         return Optional.ofNullable(ownBefore);
     }
 
+    /** All other owners are asked, although fewer answers are enough (PROTOCOL rule 39). */
+    void askAll(int count) {
+        otherOwners = count;
+    }
+
+    boolean awaitsFurtherOwners() {
+        return answers.size() < otherOwners;
+    }
+
+    /** The states of all owners; empty unless all were asked and have answered. */
+    List<KeyState> ofAllOwners(KeyState own) {
+        return answers.size() == otherOwners
+                ? Stream.concat(Stream.of(own), answers.values().stream()).toList()
+                : List.of();
+    }
+
     void add(DiskId owner, KeyState state) {
         answers.put(owner, state);
     }
@@ -110,7 +127,7 @@ final class ReadBeforeWriteDecision {
         return answers.size();
     }
 
-    /** All answers and the own record, merged, without bytes. */
+    /** All answers and the own record, merged. Answers have bytes only for a merge patch. */
     KeyState mergedWith(KeyState own) {
         KeyState merged = own;
         for (KeyState answer : states()) {

@@ -349,7 +349,7 @@ final class ReadOperation {
 
     private ReadOutcome outcome() {
         KeyState seen = decision.merged().at(context.clock.wall().millis());
-        return hints.isConclusiveWith(decision.owners()) || !seen.values().isEmpty()
+        return hints.isConclusiveWith(decision.owners()) || seen.hasValues()
                 ? new ReadOutcome.Answer(seen)
                 : new ReadOutcome.QuorumNotMet(decision.answers(), hints.ownersRequired());
     }
@@ -407,6 +407,7 @@ final class ReadOperation {
         int timeout = context.remainingMillis(deadline);
         for (GetDecision.Repair repair : decision.repairs(context.horizon.limits())) {
             if (!route.view().disk(repair.owner()).takesWrites()
+                    && repair.state().hasValues()
                     && repair.state().valueBytes() > 0) {
                 continue; // the owner has no room for the value
             }

@@ -155,7 +155,7 @@ final class ReplicaWrites {
     private boolean canKeep(DiskId diskId) {
         ClusterView view = route.view();
         return view.isReachable(diskId)
-                && (state.values().isEmpty() ? view.isUsableForDeletes(diskId) : view.isUsable(diskId));
+                && (state.hasValues() ? view.isUsable(diskId) : view.isUsableForDeletes(diskId));
     }
 
     int acks() {

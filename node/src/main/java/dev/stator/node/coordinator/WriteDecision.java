@@ -4,7 +4,9 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.EntityTag;
+import dev.stator.node.version.FieldChange;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.Version;
@@ -13,9 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a put or delete does to a key that has just been taken (PROTOCOL §1, rules 12, 13, 18 and 19). It depends on the
+ * What a write does to a key that has just been taken (PROTOCOL §1, rules 12, 13, 18 and 19). It depends on the
  * request, the own record and the answers of other owners. The checks run in this order: the same write again, the
- * condition, a delete of nothing, the limit on siblings, a new version. Pure.
+ * condition, a delete of nothing, the limit on siblings, a new version. After the first two, {@link PatchDecision}
+ * decides on a merge patch. Pure.
  */
 sealed interface WriteDecision {
     /** This write is here already. Its state is sent again, without a new dot (PROTOCOL rule 12). */
@@ -38,6 +41,12 @@ sealed interface WriteDecision {
      * know them.
      */
     record NewVersion(CausalContext context, List<KnownWrite> remembered) implements WriteDecision {}
+
+    /** New versions of an object's fields, or their tombstones (PROTOCOL §7). */
+    record NewFields(FieldChange change, List<KnownWrite> remembered) implements WriteDecision {}
+
+    /** A patch does not suit the key. */
+    record Refused(WriteOutcome outcome) implements WriteDecision {}
 
     /**
      * The limits of PROTOCOL rule 13.
@@ -71,6 +80,15 @@ sealed interface WriteDecision {
             ReadBeforeWriteDecision asked,
             long now,
             boolean isClockRight) {
+        if (write.isMergePatch()) {
+            KeyState all = asked.mergedWith(own);
+            DottedSet seen =
+                    asked.ownBefore().map(asked::mergedWith).orElse(all).known();
+            FieldChange.Knowledge knowledge =
+                    new FieldChange.Knowledge(all, seen, asked.ofAllOwners(own), isClockRight ? now : 0);
+            return early(write, own, all, ownCounts, asked, settings.readQuorum(), now)
+                    .orElseGet(() -> PatchDecision.of(write, knowledge, now, settings.objectBytesMax()));
+        }
         return settings.keepsLastOnly()
                 ? ofRegister(write, own, ownCounts, asked, settings.readQuorum(), now)
                 : of(
@@ -128,7 +146,11 @@ sealed interface WriteDecision {
                 context = context.union(CausalContext.ofLive(new KeyState(own.known(), expired, List.of())));
             }
         }
-        return new NewVersion(context, write.context().isPresent() ? List.of() : recentOf(asked));
+        List<KnownWrite> remembered = write.context().isPresent() ? List.of() : recentOf(asked);
+        if (write.isPatch() || write.isDelete() && all.hasFields()) {
+            return new NewFields(FieldChange.replacing(write.sibling(now), context, own, all), remembered);
+        }
+        return new NewVersion(context, remembered);
     }
 
     /**
@@ -190,6 +212,8 @@ sealed interface WriteDecision {
             return new WriteOutcome.TooManySiblings(tooMany.siblings(), tooMany.bytes());
         } else if (decision instanceof NothingToDelete nothing) {
             return new WriteOutcome.NothingToDelete(nothing.asked());
+        } else if (decision instanceof Refused refused) {
+            return refused.outcome();
         }
         throw new IllegalStateException("not a refusal: " + decision);
     }

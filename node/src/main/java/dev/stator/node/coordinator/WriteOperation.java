@@ -16,7 +16,9 @@ import dev.stator.node.record.Records;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Dot;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.StoredRecord;
+import dev.stator.node.version.Version;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
@@ -26,7 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation} if
+ * One put, patch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link
+ * ForwardOperation} if
  * this node is the fallback. Replies and timers then drive it through its phases:
  *
  * <ol>
@@ -229,11 +232,13 @@ final class WriteOperation {
         } else if (!presence.isCertain()) {
             Runnable again = () -> records.take(key, taker(route, false));
             presence.check(again, () -> end(context.rejected(WriteOutcome.Why.LATE), null));
+        } else if (write.isMergePatch() && !record.state().isWhole()) {
+            takeWhole(route, isWhole);
         } else {
             KeyState own = record.state().merge(fetched);
             long wall = context.clock.wall().millis();
             boolean isClockRight = !route.view().isClockOff();
-            WriteDecision decision = isLost
+            WriteDecision decision = isLost && !write.isPatch()
                     ? new WriteDecision.NewVersion(write.context().orElse(CausalContext.EMPTY), List.of())
                     : WriteDecision.of(context.settings, write, own, isOwner, asked, wall, isClockRight);
             follow(route, record, decision, isWhole);
@@ -242,7 +247,13 @@ final class WriteOperation {
 
     private void follow(Route route, StoredRecord record, WriteDecision decision, boolean isWhole) {
         if (decision instanceof WriteDecision.NewVersion version) {
-            put(route, record, version, isWhole);
+            if (mayMakeVersion()) {
+                put(route, record, version, isWhole);
+            }
+        } else if (decision instanceof WriteDecision.NewFields fields) {
+            if (mayMakeVersion()) {
+                write(route, record, context.versioning.change(record, fields.change()), fields.remembered(), isWhole);
+            }
         } else if (decision instanceof WriteDecision.SameWrite same) {
             keep(route, record, record.state().merge(fetched), same.ack(), isWhole);
         } else if (decision instanceof WriteDecision.FetchSameWrite) {
@@ -252,16 +263,17 @@ final class WriteOperation {
         }
     }
 
-    /** Makes a new version, unless an earlier attempt may have made one that this node cannot see. */
-    private void put(Route route, StoredRecord record, WriteDecision.NewVersion decided, boolean isWhole) {
+    /** Ends the write if an earlier attempt may have made a version that this node cannot see. */
+    private boolean mayMakeVersion() {
         if (mayBeApplied) { // an owner knew this write, and has forgotten it since
             end(context.indeterminate(0), null);
-            return;
-        }
-        if (attempt.askFirst() && !asked.isEnough()) {
+        } else if (attempt.askFirst() && !asked.isEnough()) {
             end(context.rejected(WriteOutcome.Why.TOO_FEW_STORES), null);
-            return;
         }
+        return phase != Phase.ENDED;
+    }
+
+    private void put(Route route, StoredRecord record, WriteDecision.NewVersion decided, boolean isWhole) {
         Optional<KeyState.Put> put = attempt.askFirst()
                 ? context.versioning.putAgain(record, decided.context(), write, context.clock)
                 : Optional.of(context.versioning.put(record, decided.context(), write, context.clock));
@@ -269,13 +281,18 @@ final class WriteOperation {
             end(context.indeterminate(0), null);
             return;
         }
-        Dot dot = put.get().made().dot();
-        KeyState next = put.get().state().remembering(decided.remembered());
+        write(route, record, put.get(), decided.remembered(), isWhole);
+    }
+
+    private void write(
+            Route route, StoredRecord record, KeyState.Put put, List<KnownWrite> remembered, boolean isWhole) {
+        Dot dot = put.made().dot();
+        KeyState next = put.state().remembering(remembered);
         if (!hasRoomFor(next)) {
             awaitRoom(route);
         } else if (next.isWhole()) {
-            made = new Made(next, put.get().ack());
-            spread(route, made).write(records, new StoredRecord(next, dot.actor()), dot);
+            made = new Made(next, put.ack());
+            spread(route, made).write(records, new StoredRecord(next, dot.actor()), write.isPatch() ? null : dot);
         } else {
             takeWhole(route, isWhole);
         }
@@ -312,10 +329,19 @@ final class WriteOperation {
         return siblingBytes < Records.LARGE_BYTES || heldBytes.growTo(2 * siblingBytes);
     }
 
-    /** A write is not refused for lack of room, since the client's own last write may still hold it. */
+    /**
+     * A write is not refused for lack of room, since the client's own last write may still hold it. A merge patch asks
+     * again afterwards, since its answers have values.
+     */
     private void awaitRoom(Route route) {
         heldBytes.giveBack();
-        wait(ROOM_RETRY_MILLIS, () -> takeKey(route));
+        if (write.isMergePatch()) {
+            asked = new ReadBeforeWriteDecision(0);
+            stopAsking = () -> {};
+            wait(ROOM_RETRY_MILLIS, restart);
+        } else {
+            wait(ROOM_RETRY_MILLIS, () -> takeKey(route));
+        }
     }
 
     private void takeWhole(Route route, boolean isWhole) {
@@ -396,8 +422,10 @@ final class WriteOperation {
     }
 
     private WriteOutcome written(KeyState state, CausalContext ack, int owners, int hinted) {
-        WriteIdentity identity = write.identity();
-        int siblings = state.at(context.clock.wall().millis()).values().size();
+        List<Version> values = state.at(context.clock.wall().millis()).values();
+        int siblings = values.size();
+        WriteIdentity identity =
+                write.isPatch() && siblings == 1 ? values.get(0).sibling().identity() : write.identity();
         return new WriteOutcome.Written(ack, identity, siblings, owners, hinted, context.settings.writeQuorum());
     }
 

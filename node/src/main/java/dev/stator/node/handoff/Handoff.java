@@ -253,7 +253,7 @@ public final class Handoff {
 
     /** A full disk would refuse values in every pass. */
     private static boolean takes(ClusterView now, DiskId target, KeyState state) {
-        return now.disk(target).takesWrites() || state.values().isEmpty();
+        return now.disk(target).takesWrites() || !state.hasValues();
     }
 
     private void send(ClusterView now, Placement placement, Key key, HintDelivery delivery, DiskId target) {

@@ -74,6 +74,8 @@ final class Router implements Resources {
                 keys.get(key, headers, timeout, then);
             } else if (method.equals(HttpMethod.PUT)) {
                 keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
+            } else if (method.equals(HttpMethod.PATCH)) {
+                keys.patch(key, headers, request.body(), timeout, client(request, deadline), then);
             } else {
                 keys.delete(key, headers, timeout, client(request, deadline), then);
             }
@@ -123,7 +125,7 @@ final class Router implements Resources {
         boolean isKey = target instanceof Target.OfKey;
         boolean isBatch = target instanceof Target.OfBatch;
         if (isBatch ? !method.equals(HttpMethod.POST) : !Incoming.isRead(method) && !(isKey && isWrite(method))) {
-            String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, DELETE" : "GET, HEAD";
+            String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, PATCH, DELETE" : "GET, HEAD";
             throw new Refused(Problem.of(405, "method-not-allowed", method + " is not allowed on this path")
                     .withHeader("allow", allowed));
         }
@@ -139,6 +141,6 @@ final class Router implements Resources {
     }
 
     private static boolean isWrite(HttpMethod method) {
-        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.DELETE);
+        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.DELETE);
     }
 }

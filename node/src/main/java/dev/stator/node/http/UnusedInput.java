@@ -55,13 +55,13 @@ final class UnusedInput {
 
     private static boolean isIgnored(HttpRequest head, String name, CharSequence value) throws Refused {
         HttpMethod method = head.method();
-        boolean isPut = method.equals(HttpMethod.PUT);
+        boolean writesValue = method.equals(HttpMethod.PUT) || method.equals(HttpMethod.PATCH);
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
             case "stator-context", "stator-write-id", "stator-retry" -> Incoming.isRead(method);
-            case "stator-ttl" -> !isPut;
+            case "stator-ttl" -> !writesValue;
             case "content-md5" -> !takesBody(method);
-            case "stator-expires" -> !isPut || head.headers().contains(Headers.TTL);
+            case "stator-expires" -> !writesValue || head.headers().contains(Headers.TTL);
             case "content-digest", "repr-digest", "digest" ->
                 !takesBody(method) || Checksums.knownIn(value.toString()).isEmpty();
             // a program that copies a key may send all headers of the answer back
@@ -69,7 +69,7 @@ final class UnusedInput {
             case "if-modified-since", "if-unmodified-since", "if-range" -> true;
             case "expires", "idempotency-key", "content-language", "content-disposition" -> true;
             case "content-transfer-encoding" -> !UNENCODED.matcher(value).matches();
-            case "cache-control" -> isPut && WITH_MAX_AGE.matcher(value).matches();
+            case "cache-control" -> writesValue && WITH_MAX_AGE.matcher(value).matches();
             case "if-match", "if-none-match" -> false;
             case "range", "content-range" ->
                 onlyOnReads(
@@ -83,7 +83,7 @@ final class UnusedInput {
     }
 
     private static boolean takesBody(HttpMethod method) {
-        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.POST);
+        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.POST);
     }
 
     private static boolean isUnknown(HttpMethod method, String name) throws Refused {

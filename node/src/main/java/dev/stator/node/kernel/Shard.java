@@ -129,6 +129,7 @@ public final class Shard {
                         settings.askQuorum(),
                         config.maxSiblings(),
                         config.siblingBytesMax(),
+                        config.objectBytesMax(),
                         config.operationsMax(),
                         isSloppy,
                         keepsLastOnly),
@@ -200,6 +201,7 @@ public final class Shard {
                 calls,
                 new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
+        coordinator.refusePatchesWhile(links::isAnyWithoutPatches);
         replica.reportHandoffs(links::handedOff);
     }
 

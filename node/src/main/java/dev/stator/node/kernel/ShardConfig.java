@@ -30,10 +30,17 @@ public record ShardConfig(
 
     private static final long SIBLING_BYTES_MIN = 16L << 20;
 
+    /** Each patch reads and writes the whole object at every owner. */
+    private static final int OBJECT_BYTES_MAX = 1 << 20;
+
     public ShardConfig {
         if (count < 1 || count > RequestId.SHARDS_MAX || index < 0 || index >= count) {
             throw new IllegalArgumentException("shard " + index + " of " + count);
         }
+    }
+
+    int objectBytesMax() {
+        return Math.min(maxValueBytes, OBJECT_BYTES_MAX);
     }
 
     long siblingBytesMax() {

@@ -49,7 +49,7 @@ final class ChunkSender {
     }
 
     boolean isNeededFor(KeyState state) {
-        return state.valueBytes() > chunkBytes && destination.takesChunks();
+        return state.valueBytes() > chunkBytes && state.isWhole() && destination.takesChunks();
     }
 
     /** Makes chunks smaller if a request of that size took long. A small one says nothing about the bandwidth. */

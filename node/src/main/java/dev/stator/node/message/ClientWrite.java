@@ -1,6 +1,7 @@
 package dev.stator.node.message;
 
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.TtlParameter;
 import dev.stator.node.version.WriteIdentity;
@@ -8,7 +9,8 @@ import dev.stator.ring.Key;
 import java.util.Optional;
 
 /**
- * A user's put or delete. A delete has the kind TOMBSTONE, no bytes and no type.
+ * A user's put, patch or delete. A delete has the kind TOMBSTONE, no bytes and no type. A patch is a put with one of
+ * the types of {@link FieldRole}, and its body as bytes.
  *
  * @param contentType with a {@link TtlParameter} if the version is to expire
  * @param context what the user has seen; empty for a plain write, which replaces all that was acknowledged (PROTOCOL
@@ -92,6 +94,15 @@ public record ClientWrite(
 
     public boolean isDelete() {
         return kind == Sibling.Kind.TOMBSTONE;
+    }
+
+    public boolean isPatch() {
+        return FieldRole.of(contentType) == FieldRole.PATCH;
+    }
+
+    /** Is this a patch that leaves the fields which it does not name? */
+    public boolean isMergePatch() {
+        return contentType.startsWith(FieldRole.MERGE_TYPE);
     }
 
     /** Is this a delete without a version in its context? The context of a "not found" names none. */

@@ -4,7 +4,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.WriteIdentity;
 
 /**
- * How a put or delete ended: done, provably not applied, or unknown (PROTOCOL §2). An unknown outcome is never reported
+ * How a write ended: done, provably not applied, or unknown (PROTOCOL §2). An unknown outcome is never reported
  * as a failure.
  */
 public sealed interface WriteOutcome {
@@ -12,7 +12,7 @@ public sealed interface WriteOutcome {
      * W distinct disks hold the write.
      *
      * @param context what the user has now seen
-     * @param identity of the write, and the ETag if the key shows only this version
+     * @param identity of the write, and the ETag if the key shows only this version; after a patch, of the object
      * @param siblings how many versions the key shows at the coordinator
      * @param owners how many of the disks are owners'; {@code hinted} counts the others
      */
@@ -26,6 +26,15 @@ public sealed interface WriteOutcome {
 
     /** The key has too many versions, and the put replaces none (PROTOCOL rule 13). Nothing was written. */
     record TooManySiblings(int siblings, long bytes) implements WriteOutcome {}
+
+    /** The key has a value that a put wrote, and so no fields to patch (PROTOCOL rule 37). Nothing was written. */
+    record PlainValue() implements WriteOutcome {}
+
+    /** A LastWriteWins store has no fields. Nothing was written. */
+    record NoPatches() implements WriteOutcome {}
+
+    /** The patch would give the object so many fields and bytes, which is beyond a limit. Nothing was written. */
+    record ObjectTooLarge(int fields, int bytes, int bytesMax) implements WriteOutcome {}
 
     /** Provably not applied: only {@code available} of the {@code required} nodes or answers were there. */
     record Rejected(Why why, int available, int required) implements WriteOutcome {}

@@ -2,6 +2,7 @@ package dev.stator.node.port;
 
 import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
+import java.util.Set;
 
 /**
  * Sends one message to another node of this cluster, never to this one. {@code PeerConnections} implements it. Called
@@ -17,5 +18,10 @@ public interface Network {
     /** The shortest time that a message to the node and its answer have taken; 0 while it is unknown. */
     default int roundTripMillis(DiskId to) {
         return 0;
+    }
+
+    /** The nodes that are known to run a release without patches (PROTOCOL rule 40), members or not. */
+    default Set<DiskId> nodesWithoutPatches() {
+        return Set.of();
     }
 }

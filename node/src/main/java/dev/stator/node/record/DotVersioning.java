@@ -7,6 +7,7 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.FieldChange;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 
@@ -41,6 +42,12 @@ public final class DotVersioning implements Versioning {
     @Override
     public KeyState.Put put(StoredRecord record, CausalContext context, ClientWrite write, Clock clock) {
         return record.state().put(context, write.sibling(clock.wall().millis()), next(record, context.dots()));
+    }
+
+    @Override
+    public KeyState.Put change(StoredRecord record, FieldChange change) {
+        return change.applied(
+                next(record, change.base().known().union(change.context().dots())));
     }
 
     @Override

@@ -89,6 +89,7 @@ final class RecordCache {
         long cost = RECORD_BYTES;
         for (Version version : record.state().live()) {
             cost += 100 + (version.sibling().hasBytes() ? version.sibling().size() : 0);
+            cost += version.sibling().fieldOverheadBytes();
         }
         return cost;
     }

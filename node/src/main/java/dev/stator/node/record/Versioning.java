@@ -4,6 +4,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.port.Clock;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.FieldChange;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import java.util.Optional;
@@ -30,6 +31,11 @@ public interface Versioning {
     default Optional<KeyState.Put> putAgain(
             StoredRecord record, CausalContext context, ClientWrite write, Clock clock) {
         return Optional.of(put(record, context, write, clock));
+    }
+
+    /** Applies a write of fields to a record. Only stores with dots have fields. */
+    default KeyState.Put change(StoredRecord record, FieldChange change) {
+        throw new IllegalStateException("a store without dots has got a change of fields");
     }
 
     /** Learns what a peer or a context knows, before it is merged into {@code record}. */

@@ -2,6 +2,7 @@ package dev.stator.node.rocks;
 
 import dev.stator.node.port.Storage.Lookup;
 import dev.stator.node.version.ByteSink;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.StoredRecord;
@@ -23,7 +24,9 @@ final class IndexEntry {
     private IndexEntry() {}
 
     static boolean isSmall(StoredRecord record) {
-        return record.state().valueSize() <= SMALL_BYTES_MAX;
+        KeyState state = record.state();
+        return state.valueSize()
+                <= (long) SMALL_BYTES_MAX * (state.hasFields() ? state.live().size() : 1);
     }
 
     /** @param sink empty */

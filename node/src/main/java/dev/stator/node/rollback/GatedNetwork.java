@@ -6,6 +6,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.port.Network;
 import dev.stator.ring.DiskId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public final class GatedNetwork {
             @Override
             public int roundTripMillis(DiskId to) {
                 return outside.roundTripMillis(to);
+            }
+
+            @Override
+            public Set<DiskId> nodesWithoutPatches() {
+                return outside.nodesWithoutPatches();
             }
         };
     }

@@ -56,7 +56,9 @@ public record CausalContext(DottedSet dots, List<KnownWrite> writes) {
     private static List<KnownWrite> writesOf(KeyState state) {
         List<KnownWrite> writes = new ArrayList<>(state.live().size());
         for (Version version : state.live()) {
-            writes.add(KnownWrite.of(version));
+            if (version.isOfWholeWrite()) {
+                writes.add(KnownWrite.of(version));
+            }
         }
         return writes;
     }

@@ -1,6 +1,7 @@
 package dev.stator.node.version;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class KeyState {
     private final DottedSet known;
     private final List<Version> live;
     private final KnownWrites recent;
+    private final boolean hasFields;
     private volatile long digest; // 0: not computed yet; two threads may compute the same value
 
     /**
@@ -37,6 +39,7 @@ public final class KeyState {
         this.live = List.copyOf(live);
         this.recent = KnownWrites.of(recent);
         Version previous = null;
+        boolean isAnyOfObject = false;
         for (Version version : this.live) {
             if (!known.contains(version.dot())) {
                 throw new IllegalArgumentException("live but not known: " + version);
@@ -45,7 +48,9 @@ public final class KeyState {
                 throw new IllegalArgumentException("versions do not ascend by dot: " + version);
             }
             previous = version;
+            isAnyOfObject |= version.sibling().role() != FieldRole.NONE;
         }
+        this.hasFields = isAnyOfObject;
         if (this.recent.size() > RECENT_MAX) {
             throw new IllegalArgumentException("recent holds " + this.recent.size() + " writes");
         }
@@ -71,20 +76,36 @@ public final class KeyState {
         return live;
     }
 
+    /** Has a patch written any of the live versions (PROTOCOL §7)? */
+    public boolean hasFields() {
+        return hasFields;
+    }
+
+    public boolean hasValues() {
+        for (Version version : live) {
+            if (version.sibling().isValue()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The size of all live values, also of those whose bytes are left out. */
     public long valueSize() {
         long bytes = 0;
         for (Version version : live) {
-            bytes += version.sibling().size();
+            Sibling sibling = version.sibling();
+            bytes += sibling.isValue() ? sibling.size() + sibling.fieldOverheadBytes() : 0;
         }
         return bytes;
     }
 
-    /** The size of the values whose bytes are present. */
+    /** The size of the values whose bytes are present, and of the metadata of fields. */
     public long valueBytes() {
         long bytes = 0;
         for (Version version : live) {
-            bytes += version.sibling().hasBytes() ? version.sibling().size() : 0;
+            Sibling sibling = version.sibling();
+            bytes += (sibling.hasBytes() ? sibling.size() : 0) + sibling.fieldOverheadBytes();
         }
         return bytes;
     }
@@ -172,17 +193,24 @@ public final class KeyState {
         return seen == live ? this : new KeyState(known, seen, recent);
     }
 
-    /** The values, ascending by dot. A write with two dots is shown once (PROTOCOL rule 12). */
+    /**
+     * The values that users see, ascending by dot. A write with two dots is shown once (PROTOCOL rule 12). All fields
+     * are shown as one last value, the {@link FieldObject}.
+     */
     public List<Version> values() {
-        if (live.size() == 1) {
+        if (live.size() == 1 && !hasFields) {
             return live.get(0).sibling().isValue() ? live : List.of();
         }
         List<Version> values = new ArrayList<>(live.size());
         Set<WriteIdentity> shown = new HashSet<>();
         for (Version version : live) {
-            if (version.sibling().isValue() && shown.add(version.sibling().identity())) {
+            Sibling sibling = version.sibling();
+            if (sibling.isValue() && sibling.role() == FieldRole.NONE && shown.add(sibling.identity())) {
                 values.add(version);
             }
+        }
+        if (hasFields) {
+            new FieldObject(this).asValue().ifPresent(values::add);
         }
         return values;
     }
@@ -247,10 +275,10 @@ public final class KeyState {
                 Version version = order < 0 ? live.get(i++) : other.live.get(j++);
                 boolean isReplaced = (order < 0 ? other : this).known.contains(version.dot());
                 isTheirs &= isReplaced == order < 0;
-                if (isReplaced) {
-                    replaced = added(replaced, KnownWrite.of(version));
-                } else {
+                if (!isReplaced) {
                     merged.add(version);
+                } else if (version.isOfWholeWrite()) {
+                    replaced = added(replaced, KnownWrite.of(version));
                 }
             }
         }
@@ -313,7 +341,9 @@ public final class KeyState {
         boolean placed = false;
         for (Version version : live) {
             if (covered.contains(version.dot())) {
-                replaced.add(KnownWrite.of(version));
+                if (version.isOfWholeWrite()) {
+                    replaced.add(KnownWrite.of(version));
+                }
                 continue;
             }
             if (!placed && version.dot().compareTo(made.dot()) > 0) {
@@ -328,6 +358,33 @@ public final class KeyState {
         KeyState next = new KeyState(
                 known.union(covered).with(made.dot()), kept, recentWith(KnownWrites.of(context.writes()), replaced));
         return new Put(next, made, context.acknowledging(made));
+    }
+
+    /** The state in which exactly these live versions are replaced. */
+    KeyState without(Set<Dot> dots) {
+        List<Version> kept = new ArrayList<>(live.size());
+        List<KnownWrite> replaced = new ArrayList<>();
+        for (Version version : live) {
+            if (!dots.contains(version.dot())) {
+                kept.add(version);
+            } else if (version.isOfWholeWrite()) {
+                replaced.add(KnownWrite.of(version));
+            }
+        }
+        return new KeyState(known, kept, recentWith(KnownWrites.NONE, replaced));
+    }
+
+    /** The state with further versions under the next dots of the actor. They replace nothing. */
+    KeyState with(List<Sibling> siblings, Actor actor) {
+        List<Version> versions = new ArrayList<>(live);
+        DottedSet dots = known;
+        for (Sibling sibling : siblings) {
+            Dot dot = new Dot(actor, dots.highest(actor) + 1);
+            versions.add(new Version(dot, sibling));
+            dots = dots.with(dot);
+        }
+        versions.sort(Comparator.comparing(Version::dot));
+        return new KeyState(dots, versions, recent);
     }
 
     public List<Version> replacedBy(CausalContext context) {

@@ -26,6 +26,7 @@ public final class Sibling {
     private final WriteIdentity identity;
     private final long time;
     private final String storedType;
+    private final FieldRole role;
     private final long expires;
     private final long contentHash;
     private final int size;
@@ -66,6 +67,7 @@ public final class Sibling {
         this.identity = identity;
         this.time = time;
         this.storedType = storedType;
+        this.role = FieldRole.of(storedType);
         long ttl = TtlParameter.in(storedType);
         this.expires = ttl == 0 ? NEVER : time + ttl;
         this.contentHash = contentHash;
@@ -106,6 +108,20 @@ public final class Sibling {
     /** The content type, with a {@link TtlParameter} if the version expires. */
     public String storedType() {
         return storedType;
+    }
+
+    public FieldRole role() {
+        return role;
+    }
+
+    /** The field that this version belongs to, if its role has a name. */
+    public String fieldName() {
+        return role.nameIn(storedType);
+    }
+
+    /** What a field's name, dot and hashes take, roughly. It counts as value, since a key may have many fields. */
+    public int fieldOverheadBytes() {
+        return role.isNamed() ? 48 + storedType.length() : 0;
     }
 
     /** The moment from which this value counts as deleted (PROTOCOL rule 21), in milliseconds since 1970, or NEVER. */
@@ -189,7 +205,7 @@ public final class Sibling {
 
     @Override
     public int hashCode() {
-        return Objects.hash(identity, contentHash, time);
+        return Objects.hash(identity, contentHash, time, storedType);
     }
 
     @Override

@@ -103,7 +103,8 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
         return standing(diskId).disk();
     }
 
-    private boolean isAdmitted(DiskId diskId) {
+    /** Is the node a member that has neither left nor been removed? */
+    public boolean isAdmitted(DiskId diskId) {
         Member member = ring.members().get(diskId);
         return member != null
                 && member.state() != Member.State.LEFT

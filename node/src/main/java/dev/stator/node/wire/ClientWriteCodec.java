@@ -7,6 +7,7 @@ import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
+import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
@@ -36,17 +37,24 @@ final class ClientWriteCodec {
             WriteOutcome.Why.NOT_READY,
             WriteOutcome.Why.OLDER_RELEASE);
 
+    /** In place of the code of a kind. An older release cannot read it, and so never takes a patch for a put. */
+    private static final int PATCH = 2;
+
     private static final int WRITTEN = 0;
     private static final int NOTHING_TO_DELETE = 1;
     private static final int CONDITION_FAILED = 2;
     private static final int TOO_MANY_SIBLINGS = 3;
     private static final int REJECTED = 4;
     private static final int INDETERMINATE = 5;
+    private static final int PLAIN_VALUE = 6;
+    private static final int NO_PATCHES = 7;
+    private static final int OBJECT_TOO_LARGE = 8;
 
     private ClientWriteCodec() {}
 
     static void writeWrite(ClientWrite write, ByteSink sink) {
-        sink.sized(write.key().bytes()).int8(KINDS.indexOf(write.kind())).text(write.contentType());
+        sink.sized(write.key().bytes()).int8(write.isPatch() ? PATCH : KINDS.indexOf(write.kind()));
+        sink.text(write.contentType());
         sink.int64(write.contentHash()).int64(write.identity().bits());
         sink.flag(write.context().isPresent());
         write.context().ifPresent(context -> ContextToken.writeContext(context, sink));
@@ -60,8 +68,12 @@ final class ClientWriteCodec {
 
     static ClientWrite readWrite(ByteSource source) {
         Key key = MessageCodec.readKey(source);
-        Sibling.Kind kind = source.oneOf(KINDS);
+        int code = source.int8();
         String contentType = source.text(CONTENT_TYPE_MAX_BYTES);
+        if (code > PATCH || FieldRole.of(contentType) != (code == PATCH ? FieldRole.PATCH : FieldRole.NONE)) {
+            throw new MalformedBytesException("no write of kind " + code + " has this content type");
+        }
+        Sibling.Kind kind = code == PATCH ? Sibling.Kind.VALUE : KINDS.get(code);
         long contentHash = source.int64();
         WriteIdentity write = new WriteIdentity(source.int64());
         Optional<CausalContext> context =
@@ -97,6 +109,15 @@ final class ClientWriteCodec {
             sink.varint(rejected.available()).varint(rejected.required());
         } else if (outcome instanceof WriteOutcome.Indeterminate indeterminate) {
             sink.int8(INDETERMINATE).varint(indeterminate.acks()).varint(indeterminate.required());
+        } else if (outcome instanceof WriteOutcome.PlainValue) {
+            sink.int8(PLAIN_VALUE);
+        } else if (outcome instanceof WriteOutcome.NoPatches) {
+            sink.int8(NO_PATCHES);
+        } else if (outcome instanceof WriteOutcome.ObjectTooLarge large) {
+            sink.int8(OBJECT_TOO_LARGE)
+                    .varint(large.fields())
+                    .varint(large.bytes())
+                    .varint(large.bytesMax());
         } else {
             throw new IllegalStateException("no such outcome: " + outcome);
         }
@@ -118,6 +139,10 @@ final class ClientWriteCodec {
             case TOO_MANY_SIBLINGS -> new WriteOutcome.TooManySiblings(readNumber(source), source.varint());
             case REJECTED -> new WriteOutcome.Rejected(source.oneOf(WHYS), readNumber(source), readNumber(source));
             case INDETERMINATE -> new WriteOutcome.Indeterminate(readNumber(source), readNumber(source));
+            case PLAIN_VALUE -> new WriteOutcome.PlainValue();
+            case NO_PATCHES -> new WriteOutcome.NoPatches();
+            case OBJECT_TOO_LARGE ->
+                new WriteOutcome.ObjectTooLarge(readNumber(source), readNumber(source), readNumber(source));
             default -> throw new MalformedBytesException("no outcome of code " + code);
         };
     }

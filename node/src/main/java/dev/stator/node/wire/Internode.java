@@ -55,6 +55,7 @@ public final class Internode implements AutoCloseable {
     private final Names names = new Names();
     private final List<PeerConnections> shards;
     private final Sessions sessions = new Sessions();
+    private final OlderNodes olderNodes = new OlderNodes();
     private final Map<DiskId, Caller> callers = new ConcurrentHashMap<>();
 
     private volatile Optional<InboundContext> node = Optional.empty(); // from the start on
@@ -174,6 +175,10 @@ public final class Internode implements AutoCloseable {
 
     void reachable(DiskId diskId, boolean reachable) {
         node.ifPresent(started -> started.inbox().reachable(diskId, reachable));
+    }
+
+    OlderNodes olderNodes() {
+        return olderNodes;
     }
 
     void refused(DiskId diskId, Reply refusal) {

@@ -36,7 +36,10 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 5;
+    static final int LEVEL = 6;
+
+    /** From this level on a node coordinates patches, and shows fields as one object. */
+    static final int PATCH_LEVEL = 6;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -152,6 +155,9 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
+        if (message instanceof Request.Forward forward && forward.write().isPatch()) {
+            return PATCH_LEVEL;
+        }
         if (isFurtherRequest(message) || hasValuesSince(message)) {
             return 5;
         }

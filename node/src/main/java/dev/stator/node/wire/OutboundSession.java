@@ -171,7 +171,10 @@ final class OutboundSession extends ByteToMessageDecoder {
         if (type == Frames.PONG) {
             measure();
             unansweredPings = 0;
-            isLatestGeneration(ctx, Hello.readGenerations(body));
+            SessionGenerations theirs = Hello.readGenerations(body);
+            if (isLatestGeneration(ctx, theirs) && isOpen) {
+                internode.olderNodes().heard(hello.to(), level, theirs.own());
+            }
         } else if (type == Frames.REFUSED) {
             refused(ctx, Refusal.read(body));
         } else if (type == Frames.WELCOME && !isOpen) {
@@ -183,6 +186,9 @@ final class OutboundSession extends ByteToMessageDecoder {
             } else if (isLatestGeneration(ctx, welcome.generations())) {
                 isOpen = true;
                 level = welcome.level();
+                internode
+                        .olderNodes()
+                        .heard(hello.to(), level, welcome.generations().own());
                 silenceMillisMax = welcome.silenceMillisMax();
                 if (peer != null) {
                     peer.opened();

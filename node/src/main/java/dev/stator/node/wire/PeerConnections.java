@@ -73,6 +73,11 @@ final class PeerConnections implements Network {
         return peer == null ? 0 : peer.roundTripMillis();
     }
 
+    @Override
+    public Set<DiskId> nodesWithoutPatches() {
+        return internode.olderNodes().all(node -> internode.generations(node).others());
+    }
+
     /**
      * A failure with one peer closes its connection and drops its queue, as a broken network does; the other peers are
      * not affected. An OutOfMemoryError here is about Netty's buffers: the JVM exits when the heap is full.

@@ -7,18 +7,18 @@ import java.util.Set;
 
 /** The fields of an operation of a batch (docs/API.md). Most of them stand for a header of the single request. */
 public enum BatchField {
-    OP("op", "", "get", "put", "delete"),
-    KEY("key", "", "get", "put", "delete"),
-    KEY_BASE64("keyBase64", "", "get", "put", "delete"),
-    VALUE("value", "", "put"),
-    CONTENT_TYPE("contentType", "Content-Type", "put"),
-    TTL("ttl", "Stator-Ttl", "put"),
-    EXPIRES("expires", "Stator-Expires", "put"),
-    CONTEXT("context", "Stator-Context", "put", "delete"),
-    WRITE_ID("writeId", "Stator-Write-Id", "put", "delete"),
-    RETRY("retry", "Stator-Retry", "put", "delete"),
-    IF_MATCH("ifMatch", "If-Match", "get", "put", "delete"),
-    IF_NONE_MATCH("ifNoneMatch", "If-None-Match", "get", "put", "delete");
+    OP("op", "", "get", "put", "patch", "delete"),
+    KEY("key", "", "get", "put", "patch", "delete"),
+    KEY_BASE64("keyBase64", "", "get", "put", "patch", "delete"),
+    VALUE("value", "", "put", "patch"),
+    CONTENT_TYPE("contentType", "Content-Type", "put", "patch"),
+    TTL("ttl", "Stator-Ttl", "put", "patch"),
+    EXPIRES("expires", "Stator-Expires", "put", "patch"),
+    CONTEXT("context", "Stator-Context", "put", "patch", "delete"),
+    WRITE_ID("writeId", "Stator-Write-Id", "put", "patch", "delete"),
+    RETRY("retry", "Stator-Retry", "put", "patch", "delete"),
+    IF_MATCH("ifMatch", "If-Match", "get", "put", "patch", "delete"),
+    IF_NONE_MATCH("ifNoneMatch", "If-None-Match", "get", "put", "patch", "delete");
 
     public static final List<BatchField> ALL = List.of(values());
 

@@ -3,6 +3,7 @@ package dev.stator.node.http.batch;
 import dev.stator.node.http.key.KeyResource;
 import dev.stator.node.http.key.Preconditions;
 import dev.stator.node.http.key.RequestOptions;
+import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.ring.Key;
@@ -26,13 +27,19 @@ record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWr
     static BatchOperation of(int index, Map<BatchField, String> fields, KeyResource keys) throws Refused {
         String op = fields.getOrDefault(BatchField.OP, "").toLowerCase(Locale.ROOT);
         if (!BatchField.OP.isFor(op)) {
-            throw Refused.badRequest("op must be get, put or delete" + (op.isEmpty() ? "" : ", not '" + op + "'"));
+            throw Refused.badRequest(
+                    "op must be get, put, patch or delete" + (op.isEmpty() ? "" : ", not '" + op + "'"));
         }
         Key key = key(fields);
         HttpHeaders headers = headers(op, fields);
         Optional<ClientWrite> write = Optional.empty();
         if (op.equals("get")) {
             Preconditions.requireReadable(headers);
+        } else if (op.equals("patch")) {
+            if (!fields.containsKey(BatchField.CONTENT_TYPE)) {
+                headers.set(BatchField.CONTENT_TYPE.header(), Headers.MERGE_PATCH);
+            }
+            write = Optional.of(keys.patchOf(key, headers, value(fields)));
         } else {
             write = Optional.of(
                     op.equals("put") ? keys.putOf(key, headers, value(fields)) : keys.deleteOf(key, headers));

@@ -10,7 +10,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
-import dev.stator.node.version.Version;
+import dev.stator.node.version.KeyState;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -150,7 +150,8 @@ public final class BatchRun {
         }
         ClientWrite write = operation.write().get();
         Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, resultOf(answer)));
-        if (write.bytes().length > context.maxValueBytes()) {
+        boolean isWholeObject = write.isPatch() && !write.isMergePatch();
+        if (write.bytes().length > context.maxValueBytes() && !isWholeObject) {
             written.accept(Problem.of(
                             413,
                             "value-too-large",
@@ -166,9 +167,8 @@ public final class BatchRun {
 
     /** Takes room for the versions of a get, in the answer and in the node's budget. */
     private void readEnded(Deque<BatchOperation> ofKey, ReadOutcome outcome, Answer answer) {
-        JsonText result = resultOfRead(
-                answer,
-                outcome instanceof ReadOutcome.Answer found ? found.state().values() : List.of());
+        JsonText result =
+                resultOfRead(answer, outcome instanceof ReadOutcome.Answer found ? found.state() : KeyState.EMPTY);
         long bytes = versionBytes + result.length();
         if (answer.status() != 200 && answer.status() != 300) {
             ended(ofKey, answer, result);
@@ -251,11 +251,11 @@ public final class BatchRun {
         }
     }
 
-    /** The result of a get, which shows {@code versions} if the answer has a value. */
-    private static JsonText resultOfRead(Answer answer, List<Version> versions) {
+    /** The result of a get, which shows the values of {@code state} if the answer has a value. */
+    private static JsonText resultOfRead(Answer answer, KeyState state) {
         JsonText json = beginResult(answer);
         if (answer.status() == 200 || answer.status() == 300) {
-            json.versions(versions, true);
+            json.versions(state, state.values(), true);
         }
         return json.raw('}');
     }

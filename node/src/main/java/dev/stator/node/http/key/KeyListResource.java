@@ -159,7 +159,7 @@ public final class KeyListResource {
             text.raw(",\"lastModified\":\"").raw(Instant.ofEpochMilli(newest));
             text.raw("\",\"siblings\":").raw(versions.size());
             if (withValues) {
-                text.versions(versions, false);
+                text.versions(key.state(), versions, false);
             }
             text.raw("}\n");
         }

@@ -14,13 +14,16 @@ import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
+import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The resource {@code /v1/keys/{key}} (docs/API.md), where a get, put or delete enters a node. {@code Router} calls it
+ * The resource {@code /v1/keys/{key}} (docs/API.md), where a get or a write enters a node. {@code Router} calls it
  * with a whole request. It passes that to the {@link Gateway}, and turns the outcome into the answer. Any thread.
  */
 public final class KeyResource {
@@ -86,8 +89,9 @@ public final class KeyResource {
     private Answer answer(Target.OfKey target, HttpHeaders headers, ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Answer found) {
             try {
-                telemetry.siblings(found.state().values().size());
-                return Representation.of(target, found.state(), tokens, headers);
+                List<Version> values = found.state().values();
+                telemetry.siblings(values.size());
+                return Representation.of(target, found.state(), values, tokens, headers);
             } catch (Refused e) {
                 return e.problem().answer();
             }
@@ -112,7 +116,24 @@ public final class KeyResource {
             Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
             throws Refused {
         requireNoVersion(target);
-        ClientWrite write = putOf(target.key(), headers, body);
+        store(target, putOf(target.key(), headers, body), headers, timeout, client, then);
+    }
+
+    public void patch(
+            Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
+        requireNoVersion(target);
+        store(target, patchOf(target.key(), headers, body), headers, timeout, client, then);
+    }
+
+    private void store(
+            Target.OfKey target,
+            ClientWrite write,
+            HttpHeaders headers,
+            int timeout,
+            Requester client,
+            Consumer<Answer> then)
+            throws Refused {
         if (!RequestOptions.prefersRepresentation(headers)) {
             write(write, headers, false, timeout, client, then);
             return;
@@ -131,18 +152,31 @@ public final class KeyResource {
 
     /** Checks the headers of a put, and returns the write that they ask for. */
     public ClientWrite putOf(Key key, HttpHeaders headers, byte[] body) throws Refused {
-        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
-        Condition condition = Preconditions.ofWrite(headers);
         requireNoEncoding(
                 headers,
                 "the store keeps no Content-Encoding with a value: send the value without one, or name the format in "
                         + "Content-Type");
         Checksums.verify(headers, body);
+        return writeOf(key, headers, contentType(headers), body, System.currentTimeMillis());
+    }
+
+    /** Checks the headers and the body of a patch, and returns the write that they ask for. */
+    public ClientWrite patchOf(Key key, HttpHeaders headers, byte[] body) throws Refused {
+        requireNoEncoding(headers, "the node does not decode a patch: send it without Content-Encoding");
+        Checksums.verify(headers, body);
         long now = System.currentTimeMillis();
+        Patches.Content content = Patches.content(headers, body, now);
+        return writeOf(key, headers, content.type(), content.bytes(), now);
+    }
+
+    private ClientWrite writeOf(Key key, HttpHeaders headers, String type, byte[] bytes, long now) throws Refused {
+        Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
+        Condition condition = Preconditions.ofWrite(headers);
         OptionalLong expires = RequestOptions.expires(headers, now);
-        String storedType = storedType(headers, expires.isPresent());
-        ClientWrite put = ClientWrite.put(key, storedType, body, writeId(headers), context, condition);
-        return expires.isPresent() ? put.expiringAt(expires.getAsLong(), now) : put;
+        long ttl = RequestOptions.ttlMillis(headers);
+        String storedType = ttl == 0 ? type : TtlParameter.added(type, ttl);
+        ClientWrite write = ClientWrite.put(key, storedType, bytes, writeId(headers), context, condition);
+        return expires.isPresent() ? write.expiringAt(expires.getAsLong(), now) : write;
     }
 
     /**
@@ -228,12 +262,11 @@ public final class KeyResource {
         }
     }
 
-    /** The content type, with the lifetime of a version that is to expire. */
-    private static String storedType(HttpHeaders headers, boolean hasEnd) throws Refused {
-        long ttl = RequestOptions.ttlMillis(headers);
+    /** The content type of a put. It leaves room for the lifetime of a version that is to expire. */
+    private static String contentType(HttpHeaders headers) throws Refused {
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
         String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
-        boolean staysForEver = ttl == 0 && !hasEnd;
+        boolean staysForEver = !headers.contains(Headers.TTL) && !headers.contains(Headers.EXPIRES);
         int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : TtlParameter.LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
             throw Refused.badRequest("Content-Type must have at most " + lengthMax + " printable ASCII characters"
@@ -243,7 +276,10 @@ public final class KeyResource {
             throw Refused.badRequest("Content-Type must not contain '" + TtlParameter.NAME
                     + "': a value expires by the header Stator-Ttl");
         }
-        return ttl == 0 ? type : TtlParameter.added(type, ttl);
+        if (FieldRole.of(type) != FieldRole.NONE) {
+            throw Refused.badRequest("Content-Type '" + type + "' is reserved for the fields that patches write");
+        }
+        return type;
     }
 
     private static String writeId(HttpHeaders headers) throws Refused {
@@ -300,14 +336,17 @@ public final class KeyResource {
                     .with("required", unknown.required())
                     .answer();
         }
-        throw new IllegalStateException("no such outcome: " + outcome);
+        return Patches.refusal(outcome)
+                .orElseThrow(() -> new IllegalStateException("no such outcome: " + outcome))
+                .ofWrite()
+                .answer();
     }
 
     /** When the written version expires. The version of a write that is sent again is that of its first attempt. */
     private static Optional<String> expiry(ClientWrite write, WriteOutcome.Written written) {
         long ttl = TtlParameter.in(write.contentType());
         return written.context().writes().stream()
-                .filter(known -> ttl != 0 && known.identity().equals(written.identity()))
+                .filter(known -> ttl != 0 && known.identity().equals(write.identity()))
                 .findFirst()
                 .map(known -> Representation.expires(write.timeOr(known.time()) + ttl));
     }
@@ -347,8 +386,8 @@ public final class KeyResource {
                 Problem.of(
                                 503,
                                 "older-release",
-                                "some owners run an older release, which does not support this request: retry when all"
-                                        + " nodes are upgraded")
+                                "some nodes of this store or of a linked one run an older release, which does not"
+                                        + " support this request: retry when all nodes are upgraded")
                         .retryAfterSeconds(10);
         };
     }
@@ -367,7 +406,7 @@ public final class KeyResource {
 
     private static Telemetry.Ending endingOf(ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Answer answer) {
-            return answer.state().values().isEmpty() ? Telemetry.Ending.NOT_FOUND : Telemetry.Ending.OK;
+            return answer.state().hasValues() ? Telemetry.Ending.OK : Telemetry.Ending.NOT_FOUND;
         }
         return outcome instanceof ReadOutcome.QuorumNotMet ? Telemetry.Ending.QUORUM_NOT_MET : Telemetry.Ending.SHED;
     }

@@ -36,8 +36,10 @@ final class Representation {
 
     private Representation() {}
 
-    static Answer of(Target.OfKey target, KeyState state, ContextToken tokens, HttpHeaders request) throws Refused {
-        List<Version> values = state.values();
+    /** @param values those of the state */
+    static Answer of(
+            Target.OfKey target, KeyState state, List<Version> values, ContextToken tokens, HttpHeaders request)
+            throws Refused {
         String context = tokens.of(target.key(), state);
         Optional<String> version = target.version().filter(name -> !name.isEmpty());
         if (version.isPresent()) {

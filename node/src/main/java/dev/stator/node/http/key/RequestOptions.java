@@ -26,7 +26,7 @@ public final class RequestOptions {
     private static final int WRITE_ID_MAX = 64;
 
     private static final long TTL_MIN_MILLIS = 1_000;
-    private static final long TTL_MAX_MILLIS = Duration.ofDays(3_650).toMillis();
+    static final long TTL_MAX_MILLIS = Duration.ofDays(3_650).toMillis();
 
     private static final Pattern EPOCH_MILLIS = Pattern.compile("\\d{13}");
     private static final Pattern EPOCH_SECONDS = Pattern.compile("\\d{10}(\\.\\d+)?");

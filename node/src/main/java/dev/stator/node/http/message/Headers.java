@@ -1,6 +1,8 @@
 package dev.stator.node.http.message;
 
 import io.netty.util.AsciiString;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Names and values of headers that Netty does not define. */
 public final class Headers {
@@ -25,8 +27,17 @@ public final class Headers {
     public static final AsciiString OCTET_STREAM = AsciiString.cached("application/octet-stream");
     public static final AsciiString JSON = AsciiString.cached("application/json");
     public static final AsciiString JSON_LINES = AsciiString.cached("application/x-ndjson");
+    public static final String MERGE_PATCH = "application/merge-patch+json";
+    /** The type of a patch with a whole object, as an import sends it. */
+    public static final String WHOLE_OBJECT = "application/vnd.stator.fields+json";
+
     static final AsciiString PROBLEM_JSON = AsciiString.cached("application/problem+json");
     public static final AsciiString ACCEPT = AsciiString.cached("Accept");
 
     private Headers() {}
+
+    /** A content type without its parameters, in lower case; empty for none. */
+    public static String mediaType(@Nullable String contentType) {
+        return contentType == null ? "" : contentType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    }
 }

@@ -62,7 +62,7 @@ public final class Incoming {
         this.budget = budget;
         this.loop = loop;
         this.isBatch = Target.isBatch(head);
-        this.bytesMax = isBatch ? BATCH_MAX_BYTES : maxValueBytes;
+        this.bytesMax = isBatch || isWholeObject(head) ? BATCH_MAX_BYTES : maxValueBytes;
         this.announced = head.decoderResult().isFailure() ? 0 : HttpUtil.getContentLength(head, 0L);
         if (head.decoderResult().isFailure()) {
             refuse(malformed(head.decoderResult().cause()));
@@ -81,6 +81,13 @@ public final class Incoming {
         } else if (announced > 0) {
             grow((int) Math.min(announced, INITIAL_BYTES));
         }
+    }
+
+    /** Merges take an object beyond the limit on values, and its backup must be restorable. */
+    private static boolean isWholeObject(HttpRequest head) {
+        return head.method().equals(HttpMethod.PATCH)
+                && Headers.mediaType(head.headers().get(HttpHeaderNames.CONTENT_TYPE))
+                        .equals(Headers.WHOLE_OBJECT);
     }
 
     /** The size of the headers of an HTTP/2 request (RFC 9113 §6.5.2). The decoder limits those of HTTP/1.1. */

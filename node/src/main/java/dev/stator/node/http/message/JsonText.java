@@ -1,14 +1,16 @@
 package dev.stator.node.http.message;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.stator.node.version.FieldObject;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.StringJoiner;
 
 /** JSON under construction, for a body that contains values. Large values are encoded only when they are sent. */
 public final class JsonText {
@@ -24,23 +26,28 @@ public final class JsonText {
         return this;
     }
 
-    /** Also escapes the line breaks of Unicode, which JSON allows, and at which some readers cut lines. */
     public JsonText quoted(String content) {
-        text.append('"');
-        int from = text.length();
-        JsonStringEncoder.getInstance().quoteAsString(content, text);
-        for (int i = from; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == 0x85 || c == 0x2028 || c == 0x2029) {
-                text.replace(i, i + 1, "\\u" + HexFormat.of().toHexDigits(c));
-            }
-        }
-        text.append('"');
+        text.append('"').append(escaped(content)).append('"');
         return this;
     }
 
-    /** Appends the field {@code versions} to an object that has other fields. */
-    public void versions(List<Version> versions, boolean withNames) {
+    /** Also escapes the line breaks of Unicode, which JSON allows, and at which some readers cut lines. */
+    public static String escaped(String content) {
+        StringBuilder escaped = new StringBuilder(content.length());
+        JsonStringEncoder.getInstance().quoteAsString(content, escaped);
+        return escaped.toString()
+                .replace("\u0085", "\\u0085")
+                .replace("\u2028", "\\u2028")
+                .replace("\u2029", "\\u2029");
+    }
+
+    /**
+     * Appends the field {@code versions} to an object that has other fields.
+     *
+     * @param versions the values of the state
+     */
+    public void versions(KeyState state, List<Version> versions, boolean withNames) {
+        FieldObject object = state.hasFields() ? new FieldObject(state) : null;
         text.append(",\"versions\":[");
         for (int i = 0; i < versions.size(); i++) {
             Sibling sibling = versions.get(i).sibling();
@@ -48,20 +55,36 @@ public final class JsonText {
             if (withNames) {
                 text.append("\"version\":\"").append(sibling.identity()).append("\",");
             }
-            fields(sibling);
+            describe(sibling);
+            if (object != null && object.is(versions.get(i))) {
+                describe(object);
+            }
+            value(sibling);
             text.append('}');
         }
         text.append(']');
     }
 
-    private void fields(Sibling sibling) {
+    private void describe(Sibling sibling) {
         text.append("\"contentType\":");
         quoted(sibling.contentType());
         text.append(",\"lastModified\":\"").append(Instant.ofEpochMilli(sibling.time()));
         if (sibling.expires() != Sibling.NEVER) {
             text.append("\",\"expires\":\"").append(Instant.ofEpochMilli(sibling.expires()));
         }
-        text.append("\",\"value\":\"");
+        text.append('"');
+    }
+
+    private void describe(FieldObject object) {
+        text.append(",\"fields\":true");
+        StringJoiner expiries = new StringJoiner(",", ",\"fieldExpires\":{", "}").setEmptyValue("");
+        object.fieldExpiries()
+                .forEach((name, expires) -> expiries.add('"' + name + "\":\"" + Instant.ofEpochMilli(expires) + '"'));
+        text.append(expiries);
+    }
+
+    private void value(Sibling sibling) {
+        text.append(",\"value\":\"");
         if (sibling.size() < PART_BYTES_MIN) {
             text.append(Base64.getEncoder().encodeToString(sibling.bytes()));
         } else {

@@ -1,0 +1,171 @@
+package dev.stator.node.http.key;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.stator.node.http.message.JsonText;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.http.message.Refused;
+import dev.stator.node.version.FieldChange;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Checks the body of a patch, and gives it the one form that coordinators read: UTF-8 without white space, and with one
+ * spelling of each name. Numbers keep their digits. One body.
+ */
+final class PatchBody {
+    private static final int NAME_BYTES_MAX = 512;
+    private static final int DEPTH_MAX = 32;
+
+    /** Merges take an object beyond the limit on fields, and it must still be possible to empty or restore it. */
+    private static final int NAMES_MAX = 10 * FieldChange.FIELDS_MAX;
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
+    private interface Part {
+        void copy(PatchBody body) throws IOException, Refused;
+    }
+
+    private final JsonParser parser;
+    private final StringBuilder text = new StringBuilder();
+
+    private PatchBody(JsonParser parser) {
+        this.parser = parser;
+    }
+
+    static byte[] ofMergePatch(byte[] body) throws Refused {
+        return compact(body, all -> all.fields("the body of a patch", field -> field.value(2)));
+    }
+
+    /** The body has the object in {@code value}. The times in {@code fieldExpires} become milliseconds since 1970. */
+    static byte[] ofWholeObject(byte[] body, long expiresMax) throws Refused {
+        return compact(body, all -> all.wholeObject(expiresMax));
+    }
+
+    private static byte[] compact(byte[] body, Part whole) throws Refused {
+        try (JsonParser parser = JSON.createParser(decoded(body))) {
+            PatchBody copy = new PatchBody(parser);
+            parser.nextToken();
+            whole.copy(copy);
+            if (parser.nextToken() != null) {
+                throw Refused.badRequest("the body of a patch must be one JSON object, but more follows it");
+            }
+            if (!StandardCharsets.UTF_8.newEncoder().canEncode(copy.text)) {
+                throw Refused.badRequest("the body of a patch is not valid Unicode: it has an unpaired surrogate");
+            }
+            return copy.text.toString().getBytes(StandardCharsets.UTF_8);
+        } catch (JsonProcessingException e) {
+            JsonLocation at = e.getLocation();
+            String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
+            String reason = e.getOriginalMessage().replaceFirst("(?s) \\((start marker|for \\w+ starting) at .*", "");
+            throw Refused.badRequest("the body of a patch is not valid JSON" + place + ": " + reason);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // a string is read
+        }
+    }
+
+    /** Editors and shells on Windows write a byte-order mark, before UTF-8 or UTF-16. */
+    private static String decoded(byte[] body) throws Refused {
+        boolean isUtf16 = body.length >= 2 && (body[0] == -1 && body[1] == -2 || body[0] == -2 && body[1] == -1);
+        Charset charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        try {
+            String text = charset.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+            return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw Refused.badRequest("the body of a patch is not valid " + charset + ": save or send it as UTF-8");
+        }
+    }
+
+    private void wholeObject(long expiresMax) throws IOException, Refused {
+        boolean[] hasValue = {false};
+        fields("the body of a patch", member -> {
+            String name = parser.currentToken() == JsonToken.START_OBJECT ? parser.currentName() : "";
+            if (name.equals("value")) {
+                hasValue[0] = true;
+                fields(name, field -> value(2));
+            } else if (name.equals("fieldExpires")) {
+                fields(name, field -> expiry(expiresMax));
+            } else {
+                throw Refused.badRequest("the body may have only the objects 'value' and 'fieldExpires'");
+            }
+        });
+        if (!hasValue[0]) {
+            throw Refused.badRequest("the body lacks the object 'value'");
+        }
+    }
+
+    private void expiry(long expiresMax) throws IOException, Refused {
+        long expires = RequestOptions.epochMillis("each of fieldExpires", parser.getText());
+        if (expires > expiresMax) {
+            throw Refused.badRequest("each of fieldExpires must be within the next 3650 days");
+        }
+        text.append(expires);
+    }
+
+    /** Copies an object whose names are those of fields. */
+    private void fields(String what, Part value) throws IOException, Refused {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            throw Refused.badRequest(what + " must be a JSON object, such as {\"tea\":2,\"jam\":null}");
+        }
+        text.append('{');
+        for (int count = 1; parser.nextToken() == JsonToken.FIELD_NAME; count++) {
+            String name = parser.currentName();
+            String quoted = name.length() > NAME_BYTES_MAX ? name : JsonText.escaped(name);
+            if (quoted.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX) {
+                throw Refused.badRequest("the name of a field may have at most " + NAME_BYTES_MAX + " bytes");
+            }
+            if (count > NAMES_MAX) {
+                throw new Refused(Problem.of(
+                        413,
+                        "object-too-large",
+                        "an object may have at most " + FieldChange.FIELDS_MAX + " fields, and this patch names more"
+                                + " than " + NAMES_MAX));
+            }
+            text.append(count > 1 ? ",\"" : "\"").append(quoted).append("\":");
+            parser.nextToken();
+            value.copy(this);
+        }
+        text.append('}');
+    }
+
+    private void value(int depth) throws IOException, Refused {
+        JsonToken token = parser.currentToken();
+        if (token == JsonToken.VALUE_STRING) {
+            quote(parser.getText());
+            return;
+        }
+        text.append(parser.getText());
+        if (token.isStructStart()) {
+            if (depth > DEPTH_MAX) {
+                throw Refused.badRequest("a patch may nest objects and arrays at most " + DEPTH_MAX + " deep");
+            }
+            for (String comma = ""; !parser.nextToken().isStructEnd(); comma = ",") {
+                text.append(comma);
+                if (parser.currentToken() == JsonToken.FIELD_NAME) {
+                    quote(parser.currentName());
+                    text.append(':');
+                    parser.nextToken();
+                }
+                value(depth + 1);
+            }
+            text.append(parser.getText());
+        }
+    }
+
+    private void quote(String content) {
+        JsonStringEncoder.getInstance().quoteAsString(content, text.append('"'));
+        text.append('"');
+    }
+}

@@ -1,0 +1,62 @@
+package dev.stator.node.http.key;
+
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.http.message.Refused;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.FieldChange;
+import dev.stator.node.version.FieldRole;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Optional;
+
+/** What sets a patch apart from a put in HTTP: its two formats, and its refusals (docs/API.md). */
+final class Patches {
+    /** The content type and the bytes of the write that a patch becomes. */
+    record Content(String type, byte[] bytes) {}
+
+    private Patches() {}
+
+    static Content content(HttpHeaders headers, byte[] body, long now) throws Refused {
+        String type = Headers.mediaType(RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE));
+        if (type.equals(Headers.WHOLE_OBJECT)) {
+            return new Content(
+                    FieldRole.REPLACE_TYPE, PatchBody.ofWholeObject(body, now + RequestOptions.TTL_MAX_MILLIS));
+        }
+        if (!type.equals(Headers.MERGE_PATCH) && !Headers.JSON.contentEquals(type)) {
+            String detail = "the Content-Type of a patch must be " + Headers.MERGE_PATCH
+                    + (type.isEmpty() ? "" : ", not '" + type + "'");
+            throw new Refused(
+                    Problem.of(415, "unsupported-media-type", detail).withHeader("accept-patch", Headers.MERGE_PATCH));
+        }
+        if (headers.contains(Headers.CONTEXT)) {
+            throw Refused.badRequest("Stator-Context is not for a patch, which replaces the current values of the"
+                    + " fields that it names; If-Match makes it depend on a get");
+        }
+        return new Content(FieldRole.MERGE_TYPE, PatchBody.ofMergePatch(body));
+    }
+
+    /** Empty for an outcome that other writes have too. */
+    static Optional<Problem> refusal(WriteOutcome outcome) {
+        if (outcome instanceof WriteOutcome.PlainValue) {
+            return Optional.of(Problem.of(
+                    409,
+                    "plain-value",
+                    "the key has a value that a put wrote, which has no fields: delete the key, or patch another one"));
+        } else if (outcome instanceof WriteOutcome.NoPatches) {
+            return Optional.of(Problem.of(
+                    409,
+                    "last-write-wins",
+                    "a store with conflictResolution: LastWriteWins keeps one version of a key and takes no patches:"
+                            + " put the whole value"));
+        } else if (outcome instanceof WriteOutcome.ObjectTooLarge large) {
+            return Optional.of(Problem.of(
+                    413,
+                    "object-too-large",
+                    "an object may have at most " + FieldChange.FIELDS_MAX + " fields and " + large.bytesMax()
+                            + " bytes, and this patch would give it " + large.fields() + " fields and "
+                            + large.bytes() + " bytes: remove fields, or divide them among several keys"));
+        }
+        return Optional.empty();
+    }
+}

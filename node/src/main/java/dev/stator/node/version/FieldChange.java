@@ -1,0 +1,195 @@
+package dev.stator.node.version;
+
+import dev.stator.node.version.FieldObject.FieldWrite;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * What one write does to the fields of a key (PROTOCOL rules 37 and 39), before its versions get their dots. Pure.
+ *
+ * @param base the state to which the versions are added
+ * @param context what they replace in it
+ * @param added first the version of the write itself, then fields and field tombstones
+ */
+public record FieldChange(KeyState base, CausalContext context, List<Sibling> added) {
+    /** A patch adds no field to an object with so many. A key keeps as many field tombstones. */
+    public static final int FIELDS_MAX = 1_000;
+
+    private static final byte[] NO_BYTES = {};
+
+    /**
+     * What the coordinator of a merge patch knows.
+     *
+     * @param state all that it and the asked owners know, with all bytes
+     * @param seen the dots that the patch may replace
+     * @param ofAllOwners the states of all owners of the key; empty unless each has answered
+     * @param expiredBy what has expired by this time is dropped; 0 if this node's clock is off
+     */
+    public record Knowledge(KeyState state, DottedSet seen, List<KeyState> ofAllOwners, long expiredBy) {}
+
+    /** @param patch the version of a write of {@link FieldRole#MERGE_TYPE}, whose bytes are {@link CompactJson} */
+    public static FieldChange merging(Sibling patch, Knowledge knowledge) {
+        SortedMap<String, String> members = CompactJson.members(text(patch));
+        FieldObject before = new FieldObject(knowledge.state().at(patch.time()));
+        Set<FieldWrite> settled = settled(knowledge.ofAllOwners());
+        Set<Dot> replaced = new HashSet<>();
+        List<Version> keptTombstones = new ArrayList<>();
+        Map<FieldWrite, Sibling> tombstones = new LinkedHashMap<>();
+        for (Version version : knowledge.state().live()) {
+            Sibling old = version.sibling();
+            if (!knowledge.seen().contains(version.dot())) {
+                continue;
+            }
+            if (!old.role().isNamed()) {
+                if (old.role() == FieldRole.PATCH || !old.isValue() || old.expires() <= knowledge.expiredBy()) {
+                    replaced.add(version.dot());
+                }
+                continue;
+            }
+            FieldWrite write = FieldWrite.of(old);
+            String value = members.get(write.name());
+            FieldRole next = value == null
+                    ? old.role()
+                    : value.equals(CompactJson.NULL) ? FieldRole.REMOVED : FieldRole.REPLACED;
+            boolean isSettled =
+                    settled.contains(write) && !version.equals(before.fields().get(write.name()));
+            if (isSettled || old.expires() <= knowledge.expiredBy()) {
+                replaced.add(version.dot());
+            } else if (next != old.role()) {
+                replaced.add(version.dot());
+                tombstones.put(write, tombstone(next, old));
+            } else if (next.isTombstone()) {
+                keptTombstones.add(version);
+            }
+        }
+        List<Sibling> added = new ArrayList<>();
+        members.forEach((name, value) -> {
+            if (!value.equals(CompactJson.NULL)) {
+                Version shown = value.startsWith("{") ? before.fields().get(name) : null;
+                String merged = CompactJson.merged(shown == null ? null : text(shown.sibling()), value);
+                added.add(field(patch, name, merged, patch.expires()));
+            }
+        });
+        boolean keepsExpiry = added.isEmpty() && patch.expires() == Sibling.NEVER && before.exists();
+        added.add(0, own(patch, keepsExpiry ? before.expires() : patch.expires()));
+        added.addAll(oldest(tombstones, keptTombstones, replaced));
+        return new FieldChange(knowledge.state().without(replaced), CausalContext.EMPTY, added);
+    }
+
+    /**
+     * The change of a write that replaces what its context covers: a delete, or a write of {@link
+     * FieldRole#REPLACE_TYPE}. The bytes of that one are {@link CompactJson} with the object in {@code value}, and
+     * milliseconds since 1970 in {@code fieldExpires}.
+     *
+     * @param own the coordinator's state
+     * @param all the same, merged with what the asked owners know
+     */
+    public static FieldChange replacing(Sibling write, CausalContext context, KeyState own, KeyState all) {
+        List<Sibling> added = new ArrayList<>();
+        added.add(write.isValue() ? own(write, write.expires()) : write);
+        SortedMap<String, String> body = CompactJson.members(text(write));
+        SortedMap<String, String> expiries = CompactJson.members(body.get("fieldExpires"));
+        CompactJson.members(body.get("value")).forEach((name, value) -> {
+            String expiry = expiries.get(name);
+            long expires = expiry == null ? Sibling.NEVER : Long.parseLong(expiry);
+            if (expires > write.time()) {
+                added.add(field(write, name, value, expires));
+            }
+        });
+        Map<FieldWrite, Sibling> tombstones = new LinkedHashMap<>();
+        for (Version version : all.replacedBy(context)) {
+            if (version.sibling().role().isNamed()) {
+                tombstones.put(FieldWrite.of(version.sibling()), tombstone(FieldRole.REMOVED, version.sibling()));
+            }
+        }
+        added.addAll(oldest(tombstones, List.of(), new HashSet<>()));
+        return new FieldChange(own, context, added);
+    }
+
+    /** Gives the versions their dots. The acknowledgement covers them, and no field that the write has left. */
+    public KeyState.Put applied(Actor actor) {
+        KeyState.Put first = base.put(context, added.get(0), actor);
+        KeyState state = first.state().with(added.subList(1, added.size()), actor);
+        DottedSet acknowledged = first.ack().dots();
+        long[] counters = new long[added.size()];
+        for (int i = 0; i < counters.length; i++) {
+            counters[i] = first.made().dot().counter() + i;
+        }
+        acknowledged = acknowledged.union(DottedSet.of(List.of(DottedSet.Entry.of(actor, 0, counters))));
+        return new KeyState.Put(
+                state, first.made(), new CausalContext(acknowledged, first.ack().writes()));
+    }
+
+    /** The size of an object: its fields, and its bytes as JSON. */
+    public record Size(int fields, int bytes) {
+        public static Size of(KeyState state) {
+            FieldObject object = new FieldObject(state.withoutBytes());
+            int bytes = object.asValue().map(value -> value.sibling().size()).orElse(0);
+            return new Size(object.fields().size(), bytes);
+        }
+    }
+
+    /** The field writes whose tombstone every owner holds: none of them can have an attempt that it has not shown. */
+    private static Set<FieldWrite> settled(List<KeyState> ofAllOwners) {
+        Set<FieldWrite> settled = Set.of();
+        for (int i = 0; i < ofAllOwners.size(); i++) {
+            Set<FieldWrite> held = new HashSet<>();
+            for (Version version : ofAllOwners.get(i).live()) {
+                if (version.sibling().role().isTombstone()) {
+                    held.add(FieldWrite.of(version.sibling()));
+                }
+            }
+            if (i > 0) {
+                held.retainAll(settled);
+            }
+            settled = held;
+        }
+        return settled;
+    }
+
+    /**
+     * Returns the new tombstones that fit beside the kept ones, and adds kept ones that do not fit to {@code replaced}.
+     * Those of the oldest fields stay: an owner that is down has no attempt of a later patch.
+     */
+    private static List<Sibling> oldest(Map<FieldWrite, Sibling> made, List<Version> kept, Set<Dot> replaced) {
+        List<Sibling> all = new ArrayList<>(made.values());
+        if (made.size() + kept.size() <= FIELDS_MAX) {
+            return all;
+        }
+        kept.forEach(version -> all.add(version.sibling()));
+        all.sort(Comparator.comparingLong(Sibling::time));
+        Set<Sibling> surplus = new HashSet<>(all.subList(FIELDS_MAX, all.size()));
+        kept.stream().filter(old -> surplus.contains(old.sibling())).forEach(old -> replaced.add(old.dot()));
+        return made.values().stream().filter(one -> !surplus.contains(one)).toList();
+    }
+
+    private static String text(Sibling sibling) {
+        return new String(sibling.bytes(), StandardCharsets.UTF_8);
+    }
+
+    private static Sibling own(Sibling write, long expires) {
+        return value(write, write.contentType(), NO_BYTES, expires);
+    }
+
+    private static Sibling field(Sibling write, String name, String json, long expires) {
+        return value(write, FieldRole.FIELD.typeOf(name), json.getBytes(StandardCharsets.UTF_8), expires);
+    }
+
+    private static Sibling value(Sibling write, String type, byte[] bytes, long expires) {
+        String storedType = expires == Sibling.NEVER ? type : TtlParameter.added(type, expires - write.time());
+        return Sibling.value(write.identity(), write.time(), storedType, WriteIdentity.hash(bytes), bytes);
+    }
+
+    private static Sibling tombstone(FieldRole role, Sibling old) {
+        String type = role.typeOf(old.fieldName());
+        long hash = WriteIdentity.hash(NO_BYTES);
+        return new Sibling(Sibling.Kind.TOMBSTONE, old.identity(), old.time(), type, hash, 0, NO_BYTES);
+    }
+}
