@@ -97,7 +97,9 @@ final class ReadBeforeWriteDecision {
         searched = found;
         ownersHere = self;
         found.replies().forEach((fallback, reply) -> {
-            if (reply instanceof Reply.State hint && !hint.state().isAbsent()) {
+            if (reply instanceof Reply.State hint
+                    && !hint.state().isAbsent()
+                    && hint.state().isIntact()) {
                 hints.put(fallback, hint.state());
             }
         });

@@ -316,6 +316,7 @@ public final class Story {
         boolean scansFail;
         boolean scansWait; // with what they have read, until the disk is released
         public int scannedEntries;
+        Set<DiskId> nodesWithoutPatches = Set.of();
         long readMillis; // of each read of a record
         private int generation;
         private long clockMillis;
@@ -588,6 +589,11 @@ public final class Story {
             } else if (message instanceof Reply reply) {
                 shard.receive(from, reply);
             }
+        }
+
+        @Override
+        public Set<DiskId> nodesWithoutPatches() {
+            return nodesWithoutPatches;
         }
 
         @Override

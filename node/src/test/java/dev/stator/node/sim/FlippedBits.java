@@ -76,7 +76,7 @@ final class FlippedBits {
         List<Version> live = new ArrayList<>(state.live());
         for (int i = 0; i < live.size(); i++) {
             Sibling sibling = live.get(i).sibling();
-            if (sibling.isValue() && sibling.hasBytes()) {
+            if (sibling.size() > 0 && sibling.hasBytes()) {
                 Sibling other = new Sibling(
                         sibling.kind(),
                         sibling.identity(),

@@ -50,7 +50,10 @@ enum Purpose {
      */
     MOVING,
     /** The last steps of purges: each busy phase ends with one of the {@link PurgeRaces}, and no fault strikes. */
-    PURGE_RACES;
+    PURGE_RACES,
+
+    /** Objects of fields (PROTOCOL §7): the users are {@link Shopper}s, under the faults that the swarm has drawn. */
+    PATCHES;
 
     private static final List<int[]> FOR_DELETION =
             List.of(new int[] {3, 2, 2}, new int[] {3, 2, 2}, new int[] {3, 1, 2});
@@ -67,9 +70,13 @@ enum Purpose {
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
     private static final double MOVED = 0.12;
+    private static final double PATCHING_FROM = 0.9;
 
     static Purpose drawn(Chance chance) {
         double dice = chance.fork("apart").fraction();
+        if (dice >= PATCHING_FROM) {
+            return PATCHES;
+        }
         if (dice >= STRAGGLING_FROM) {
             double beyond = dice - STRAGGLING_FROM - STRAGGLING;
             return beyond < 0 ? STRAGGLERS : beyond < EXPIRING ? EXPIRY : beyond < EXPIRING + MOVED ? MOVING : NONE;
@@ -101,6 +108,11 @@ enum Purpose {
             return;
         }
         swarm.hasPrivateKeys = false;
+        if (this == PATCHES) {
+            swarm.keys = chance.between(1, 3);
+            swarm.setConflictResolution(StoreSettings.ConflictResolution.SIBLINGS);
+            return;
+        }
         swarm.isGentle = false;
         swarm.siblingsMax = 100;
         switch (this) {

@@ -62,16 +62,44 @@ public final class Simulation {
         this.history = new History(trace);
         this.cluster = new Cluster(swarm, scheduler, trace, history, chance.fork("cluster"));
         this.requests = new Requests(cluster);
-        VersionRegistry registry = new VersionRegistry(history);
-        history.add(new AbandonedWrites(history, cluster, registry));
-        history.add(registry);
-        history.add(new Expiries(history, registry));
-        history.add(new Returned(history, cluster, registry));
+        if (swarm.purpose == Purpose.PATCHES) {
+            checkPatches();
+        } else {
+            checkValues();
+        }
+        for (int i = 0; i < swarm.keys; i++) {
+            if (trim.includes(Trim.key(i))) {
+                keys.add(key(i));
+            }
+        }
+    }
+
+    private void checkStore() {
         history.add(new BasicPromises(history, cluster));
         history.add(new Fences(history));
         history.add(new DiskSpace(history, cluster));
         history.add(new QuarantinedNodes(history));
         history.add(cluster.copies());
+    }
+
+    private void checkPatches() {
+        PatchAttempts attempts = new PatchAttempts(history);
+        Purges purges = new Purges(history, cluster);
+        history.add(attempts);
+        checkStore();
+        history.add(purges);
+        history.add(new HintDeletions(history, cluster, purges));
+        history.add(new AckedWrites(history, cluster, purges));
+        history.add(new PatchPromises(history, cluster, attempts, purges));
+    }
+
+    private void checkValues() {
+        VersionRegistry registry = new VersionRegistry(history);
+        history.add(new AbandonedWrites(history, cluster, registry));
+        history.add(registry);
+        history.add(new Expiries(history, registry));
+        history.add(new Returned(history, cluster, registry));
+        checkStore();
         if (swarm.isLastWriteWins()) {
             RegisterPurges purges = new RegisterPurges(history, cluster);
             history.add(purges);
@@ -88,11 +116,6 @@ public final class Simulation {
             history.add(new Conditions(history, registry, cluster));
             history.add(new AppliedAnswers(history, cluster, registry, purges));
             history.add(new Forwards(history, cluster));
-        }
-        for (int i = 0; i < swarm.keys; i++) {
-            if (trim.includes(Trim.key(i))) {
-                keys.add(key(i));
-            }
         }
     }
 
@@ -142,7 +165,12 @@ public final class Simulation {
         scheduler.after(begin, () -> {
             for (int i = 0; i < swarm.users; i++) {
                 List<Key> own = keysOf(i);
-                if (trim.includes(Trim.user(i)) && !own.isEmpty()) {
+                if (!trim.includes(Trim.user(i)) || own.isEmpty()) {
+                    continue;
+                }
+                if (swarm.purpose == Purpose.PATCHES) {
+                    new Shopper(cluster, requests, i, own, chance.fork("user" + i), end).scheduleNext();
+                } else {
                     new User(cluster, requests, i, own, trim.requestKindsOf(swarm), chance.fork("user" + i), end)
                             .scheduleNext();
                 }

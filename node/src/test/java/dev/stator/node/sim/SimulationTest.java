@@ -78,6 +78,7 @@ class SimulationTest {
             "checked a deleted hint",
             "shown before it expired",
             "expired",
+            "field tombstone dropped",
             "checked for one version",
             "checked a condition that held");
 

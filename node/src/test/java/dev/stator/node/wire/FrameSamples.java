@@ -31,6 +31,7 @@ import dev.stator.node.message.TableDigest;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
@@ -125,6 +126,8 @@ final class FrameSamples {
         add("create", new Request.Forward(ID, 400, 402, 401, false, true, false, create));
         add("delete", new Request.Forward(ID, 400, 402, 401, false, false, true, delete));
         add("waited", new Request.Forward(ID, 400, 402, 401, false, false, false, delete, 403));
+        ClientWrite patch = ClientWrite.put(KEY, FieldRole.MERGE_TYPE, BYTES, "id", Optional.empty(), Condition.NONE);
+        add("patch", new Request.Forward(ID, 400, 402, 401, false, false, false, patch));
         add(new Request.Confirm(ID, 400, KEY, 401, new RequestId(402)));
         add(new Reply.NotMe(ID, Reply.Reason.NOT_OWNER, 400));
         for (WriteOutcome outcome : List.of(
@@ -132,6 +135,9 @@ final class FrameSamples {
                 new WriteOutcome.NothingToDelete(2),
                 new WriteOutcome.ConditionFailed(),
                 new WriteOutcome.TooManySiblings(400, 401),
+                new WriteOutcome.PlainValue(),
+                new WriteOutcome.NoPatches(),
+                new WriteOutcome.ObjectTooLarge(400, 401, 402),
                 new WriteOutcome.Indeterminate(1, 2))) {
             add(outcome.getClass().getSimpleName(), new Reply.Outcome(ID, outcome));
         }

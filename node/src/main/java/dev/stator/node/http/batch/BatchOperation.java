@@ -39,12 +39,23 @@ record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWr
             if (!fields.containsKey(BatchField.CONTENT_TYPE)) {
                 headers.set(BatchField.CONTENT_TYPE.header(), Headers.MERGE_PATCH);
             }
-            write = Optional.of(keys.patchOf(key, headers, value(fields)));
+            write = Optional.of(patch(key, headers, value(fields), keys));
         } else {
             write = Optional.of(
                     op.equals("put") ? keys.putOf(key, headers, value(fields)) : keys.deleteOf(key, headers));
         }
         return new BatchOperation(index, key, headers, write, RequestOptions.isRetry(headers));
+    }
+
+    private static ClientWrite patch(Key key, HttpHeaders headers, byte[] body, KeyResource keys) throws Refused {
+        try {
+            return keys.patchOf(key, headers, body);
+        } catch (Refused e) {
+            String detail = e.problem().detail();
+            throw BatchField.ALL.stream().anyMatch(field -> field.isHeader() && detail.startsWith(field.header()))
+                    ? e
+                    : Refused.badRequest(BatchField.VALUE + ": " + detail);
+        }
     }
 
     private static Key key(Map<BatchField, String> fields) throws Refused {

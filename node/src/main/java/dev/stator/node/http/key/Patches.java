@@ -24,7 +24,7 @@ final class Patches {
                     FieldRole.REPLACE_TYPE, PatchBody.ofWholeObject(body, now + RequestOptions.TTL_MAX_MILLIS));
         }
         if (!type.equals(Headers.MERGE_PATCH) && !Headers.JSON.contentEquals(type)) {
-            String detail = "the Content-Type of a patch must be " + Headers.MERGE_PATCH
+            String detail = "Content-Type of a patch must be " + Headers.MERGE_PATCH
                     + (type.isEmpty() ? "" : ", not '" + type + "'");
             throw new Refused(
                     Problem.of(415, "unsupported-media-type", detail).withHeader("accept-patch", Headers.MERGE_PATCH));

@@ -10,6 +10,7 @@ final class Mutants {
                     VersionMutants.ALL,
                     RecordMutants.ALL,
                     WriteMutants.ALL,
+                    PatchMutants.ALL,
                     SpreadMutants.ALL,
                     ReadMutants.ALL,
                     ReplicaMutants.ALL,

@@ -45,7 +45,7 @@ final class VersionMutants {
                                     + " || order < 0 && !other.live.isEmpty();"),
             breaking("§1: what is known and not live was replaced", "merge keeps what the other has replaced")
                     .foundBy(1)
-                    .in("version/KeyState", "if (isReplaced) {", "if (isReplaced && replaced.size() > 0) {"),
+                    .in("version/KeyState", "if (!isReplaced) {", "if (!isReplaced || replaced.isEmpty()) {"),
             breaking("rule 12: the identity is of writeId and content", "writeId without content")
                     .foundBy(2)
                     .in(

@@ -1,0 +1,342 @@
+package dev.stator.node.kernel;
+
+import static dev.stator.node.kernel.Story.delete;
+import static dev.stator.node.kernel.Story.on;
+import static dev.stator.node.kernel.Story.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Condition;
+import dev.stator.node.message.DiskState;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Sibling;
+import dev.stator.node.version.TtlParameter;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Patches of an object's fields (PROTOCOL §7). The JSON here has single quotes for double ones. */
+class PatchStoriesTest {
+    private final Story story = Story.of(3, 2, 2, "a", "b", "c", "d");
+    private final Story.Node a = story.node("a");
+    private final Story.Node b = story.node("b");
+    private final Story.Node c = story.node("c");
+    private final Story.Node d = story.node("d");
+    private int writes;
+
+    @Test
+    void patchesAtAnyNodeSetAndRemoveFields() {
+        a.written(patch("{'tea':2,'jam':1}"));
+        d.written(patch("{'tea':null,'milk':[1.50,null]}"));
+
+        assertThat(shown(c)).containsExactly("{'jam':1,'milk':[1.50,null]}");
+        assertThat(c.got().values().get(0).sibling().contentType()).isEqualTo("application/json");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'a':'b'}             | {'a':null}                | {}
+            {'a':['b']}           | {'a':'c'}                 | {'a':'c'}
+            {'a':{'b':'c','x':1}} | {'a':{'b':'d','c':null}}  | {'a':{'b':'d','x':1}}
+            {'a':[{'b':'c'}]}     | {'a':{'b':1}}             | {'a':{'b':1}}
+            {}                    | {'a':{'bb':{'ccc':null}}} | {'a':{'bb':{}}}
+            {'a':{'b':'}\\',['}}  | {'a':{'\\'':'\\\\'}}      | {'a':{'\\'':'\\\\','b':'}\\',['}}
+            {'':1}                | {';stator-ttl=5':2}       | {'':1,';stator-ttl=5':2}
+            """)
+    void resultIsThatOfRfc7396(String first, String second, String result) {
+        a.written(patch(first));
+        b.written(patch(second));
+        story.pass(10);
+
+        assertThat(shown(c)).containsExactly(result);
+    }
+
+    @Test
+    void concurrentChangesStayAndASetWinsOverARemoval() {
+        a.written(patch("{'tea':1,'jam':1,'egg':1}"));
+
+        aloneAtC(patch("{'tea':2,'milk':1,'egg':2}"));
+        story.pass(1);
+        a.written(patch("{'tea':null,'jam':null,'egg':3}"));
+        rejoinC();
+
+        assertThat(List.of(shown(a), shown(b), shown(c))).containsOnly(List.of("{'egg':3,'milk':1,'tea':2}"));
+    }
+
+    @Test
+    void staleCoordinatorRemovesAValueThatItHasNeverHeld() {
+        a.written(patch("{'tea':1}"));
+        story.hold("a", "c");
+        a.written(patch("{'tea':2,'jam':1}"));
+        story.loseHeldAndRelease();
+
+        c.written(patch("{'tea':null}"));
+
+        assertThat(c.stored().isWhole()).isTrue();
+        assertThat(shown(b)).containsExactly("{'jam':1}");
+    }
+
+    @Test
+    void retryTakesEffectOnceAfterEightOtherPatches() {
+        ClientWrite removal = patch("{'tea':null}");
+        a.written(removal);
+        for (int i = 0; i < KeyState.RECENT_MAX; i++) {
+            story.pass(1);
+            b.written(patch("{'tea':" + i + ",'x':1,'y':1}"));
+        }
+
+        c.written(removal);
+
+        assertThat(shown(a)).containsExactly("{'tea':7,'x':1,'y':1}");
+    }
+
+    @Test
+    void firstAttemptOnAStoppedNodeDoesNotBringARemovedFieldBack() {
+        ClientWrite retried = patch("{'tea':1}");
+        aloneAtC(retried);
+        a.written(retried);
+        a.written(patch("{'tea':2}"));
+        a.written(patch("{'tea':null}"));
+        churn(100);
+
+        rejoinC();
+        List<String> atOnce = shown(c);
+        churn(100);
+
+        assertThat(atOnce).containsExactly("{}");
+        assertThat(shown(c)).containsExactly("{}");
+        assertThat(c.stored().live()).hasSizeLessThan(30);
+    }
+
+    @Test
+    void firstAttemptOnAStoppedNodeDoesNotBringADeletedObjectBack() {
+        ClientWrite retried = patch("{'tea':1}");
+        aloneAtC(retried);
+        a.written(retried);
+        a.written(delete("checkout"));
+
+        rejoinC();
+
+        assertThat(shown(c)).isEmpty();
+    }
+
+    @Test
+    void twoPatchesThatReplaceEachOthersAttemptsLeaveAValue() {
+        ClientWrite one = patch("{'tea':1}");
+        ClientWrite two = patch("{'tea':2}");
+        aloneAtC(one);
+        aloneAtC(two);
+        a.written(two);
+        a.written(one);
+
+        rejoinC();
+        churn(100);
+
+        assertThat(shown(b)).containsExactly("{'tea':1}");
+    }
+
+    @Test
+    void fieldTombstonesAreLimitedWhileAnOwnerIsDown() {
+        a.cannotReach("c");
+        story.hold("a", "c");
+
+        for (int round = 0; round < 3; round++) {
+            a.written(patch(fields(600 * round, 600, "1")));
+            a.written(patch(fields(600 * round, 600, "null")));
+        }
+
+        assertThat(a.stored().live()).hasSize(1_001);
+    }
+
+    @Test
+    void deleteRemovesTheFieldsThatItHasSeen() {
+        a.written(patch("{'tea':1,'jam':1}"));
+        CausalContext seen = CausalContext.of(a.got());
+        b.written(patch("{'milk':1,'jam':2}"));
+
+        c.written(delete("first", seen));
+        List<String> left = shown(a);
+        c.written(delete("second"));
+
+        assertThat(left).containsExactly("{'jam':2,'milk':1}");
+        assertThat(shown(a)).isEmpty();
+        assertThat(a.stored().hasValues()).isFalse();
+    }
+
+    @Test
+    void putReplacesTheFieldsAndRefusesPatchesUntilADelete() {
+        a.written(patch("{'tea':1}"));
+        b.written(put("plain"));
+
+        WriteOutcome refused = d.write(patch("{'jam':1}"));
+        List<String> plain = shown(a);
+        a.written(delete("gone"));
+        a.written(patch("{'jam':1}"));
+
+        assertThat(refused).isEqualTo(new WriteOutcome.PlainValue());
+        assertThat(plain).containsExactly("plain");
+        assertThat(shown(b)).containsExactly("{'jam':1}");
+    }
+
+    @Test
+    void concurrentPutIsASiblingOfTheObject() {
+        a.written(patch("{'tea':1,'jam':1}"));
+        b.written(put("plain", CausalContext.EMPTY));
+
+        assertThat(shown(c)).containsExactly("plain", "{'jam':1,'tea':1}");
+    }
+
+    @Test
+    void eachFieldExpiresByItselfAndARemovalDoesNotProlongTheObject() {
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 2_000), "{'tea':1}"));
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 5_000), "{'jam':1,'egg':1}"));
+
+        story.pass(3_000);
+        a.written(patch("{'egg':null}"));
+        List<String> between = shown(b);
+        story.pass(3_000);
+
+        assertThat(between).containsExactly("{'jam':1}");
+        assertThat(shown(b)).isEmpty();
+    }
+
+    @Test
+    void conditionComparesTheEntityTagOfTheWholeObject() {
+        a.written(patch("{'tea':1}"));
+        String tag = b.written(patch("{'jam':1}")).identity().toString();
+        Sibling read = c.got().values().get(0).sibling();
+        Sibling listed = c.got().withoutBytes().values().get(0).sibling();
+        Condition unchanged = new Condition(Condition.Test.MATCH, List.of(tag));
+
+        assertThat(read.identity()).hasToString(tag);
+        assertThat(listed).isEqualTo(read);
+        assertThat(c.write(on(unchanged, patch("{'tea':2}")))).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(c.write(on(unchanged, delete("late")))).isEqualTo(new WriteOutcome.ConditionFailed());
+    }
+
+    @Test
+    void patchMayNotMakeAnObjectGrowBeyondItsLimits() {
+        a.written(patch(fields(0, 1_000, "1")));
+        KeyState before = a.stored();
+
+        assertThat(d.write(patch("{'more':1}")))
+                .isInstanceOfSatisfying(WriteOutcome.ObjectTooLarge.class, large -> assertThat(large.fields())
+                        .isEqualTo(1_001));
+        assertThat(a.write(patch("{'f0':'" + "x".repeat(1_045_000) + "'}")))
+                .isInstanceOf(WriteOutcome.ObjectTooLarge.class);
+        assertThat(a.stored()).isEqualTo(before);
+        assertThat(a.write(patch("{'more':1,'f0':null}"))).isInstanceOf(WriteOutcome.Written.class);
+    }
+
+    @Test
+    void wholeObjectReplacesAValueAndMayExceedTheLimit() {
+        a.written(put("plain"));
+
+        b.written(write(FieldRole.REPLACE_TYPE, "{'value':" + fields(0, 1_500, "1") + ",'fieldExpires':{'f0':1}}"));
+
+        assertThat(shown(a)).singleElement().asString().startsWith("{'f1':1,'f10':1,");
+        assertThat(a.write(patch("{'f1':2}"))).isInstanceOf(WriteOutcome.Written.class);
+        assertThat(a.write(patch("{'f0':2}"))).isInstanceOf(WriteOutcome.ObjectTooLarge.class);
+    }
+
+    @Test
+    void patchIsWrittenWithoutAnyOwner() {
+        Story wide = Story.of(3, 2, 2, "a", "b", "c", "d", "e");
+        wide.node("a").written(patch("{'tea':1}"));
+        wide.node("d").cannotReach("a", "b", "c");
+        List.of("a", "b", "c").forEach(owner -> wide.hold("d", owner));
+
+        wide.node("d").written(patch("{'jam':1}"));
+        wide.release();
+
+        assertThat(shown(wide.node("b"))).containsExactly("{'jam':1,'tea':1}");
+    }
+
+    @Test
+    void patchReadsTheHintsOfFullOwners() {
+        Story wide = Story.of(3, 2, 2, "a", "b", "c", "d", "e");
+        wide.disk(DiskState.FULL, "a", "b", "c");
+        wide.node("d").written(patch("{'tea':1,'jam':1}"));
+
+        wide.node("e").written(patch("{'tea':null}"));
+
+        assertThat(shown(wide.node("a"))).containsExactly("{'jam':1}");
+    }
+
+    @Test
+    void patchIsRefusedWhileAMemberRunsAnOlderRelease() {
+        a.nodesWithoutPatches = Set.of(d.id);
+        WriteOutcome refused = a.write(patch("{'tea':1}"));
+        story.remove("d");
+        a.see(story.ring(2, 1, List.of("a", "b", "c")));
+        b.see(story.ring(2, 1, List.of("a", "b", "c")));
+
+        assertThat(refused).isEqualTo(new WriteOutcome.Rejected(WriteOutcome.Why.OLDER_RELEASE, 0, 2));
+        assertThat(a.write(patch("{'tea':1}"))).isInstanceOf(WriteOutcome.Written.class);
+    }
+
+    @Test
+    void lastWriteWinsStoreTakesNoPatches() {
+        Story registers = Story.of(
+                StoreSettings.ConflictResolution.LAST_WRITE_WINS, StoreSettings.Durability.FSYNC, "a", "b", "c");
+
+        assertThat(registers.node("a").write(patch("{'tea':1}"))).isEqualTo(new WriteOutcome.NoPatches());
+    }
+
+    /** Only c gets the write, and stays cut off. */
+    private void aloneAtC(ClientWrite write) {
+        for (String other : List.of("a", "b", "d")) {
+            story.hold("c", other);
+            story.hold(other, "c");
+        }
+        a.isDisconnectedFrom("c");
+        b.isDisconnectedFrom("c");
+        assertThat(c.write(write)).isInstanceOf(WriteOutcome.Indeterminate.class);
+    }
+
+    /** The reads repair all owners. */
+    private void rejoinC() {
+        story.loseHeldAndRelease();
+        a.reaches("c");
+        b.reaches("c");
+        c.got();
+        c.got();
+    }
+
+    private void churn(int times) {
+        for (int i = 0; i < times; i++) {
+            a.written(patch("{'item" + i + "':1}"));
+            b.written(patch("{'item" + i + "':null}"));
+        }
+    }
+
+    private static String fields(int from, int count, String value) {
+        return IntStream.range(from, from + count)
+                .mapToObj(i -> "'f" + i + "':" + value)
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private ClientWrite patch(String json) {
+        return write(FieldRole.MERGE_TYPE, json);
+    }
+
+    private ClientWrite write(String type, String json) {
+        byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        return ClientWrite.put(Story.KEY, type, bytes, "id" + writes++, Optional.empty(), Condition.NONE);
+    }
+
+    private static List<String> shown(Story.Node node) {
+        return node.got().values().stream()
+                .map(value -> new String(value.sibling().bytes(), StandardCharsets.UTF_8).replace('"', '\''))
+                .toList();
+    }
+}

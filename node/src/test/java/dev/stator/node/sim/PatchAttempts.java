@@ -1,0 +1,155 @@
+package dev.stator.node.sim;
+
+import dev.stator.node.version.Dot;
+import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.StoredRecord;
+import dev.stator.node.version.Version;
+import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.Key;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Registers each attempt of a {@link Shopper}'s write that a coordinator decides, and which values of the fields that it
+ * names it has seen replaced. Reports versions that no user wrote.
+ */
+final class PatchAttempts implements Checker {
+    private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":(\\w+)");
+
+    /** The value that one patch gives to one field, in all attempts. */
+    static final class FieldValue {
+        final UserWrite write;
+        final String field;
+        /** The attempt that made each of its dots. */
+        final Map<Dot, Attempt> dots = new LinkedHashMap<>();
+
+        final List<Attempt> replacedBy = new ArrayList<>();
+
+        FieldValue(UserWrite write, String field) {
+            this.write = write;
+            this.field = field;
+        }
+
+        @Override
+        public String toString() {
+            return field + "=" + write.number() + dots.keySet();
+        }
+    }
+
+    /** @param state of the key at the coordinator, with this attempt */
+    record Attempt(UserWrite write, Key key, Dot dot, SimNode maker, KeyState state) {
+        boolean names(String field) {
+            return write.request().isDelete()
+                    || fieldsIn(write.request().bytes()).containsKey(field);
+        }
+
+        boolean removes(String field) {
+            return write.request().isDelete()
+                    || "null".equals(fieldsIn(write.request().bytes()).get(field));
+        }
+
+        @Override
+        public String toString() {
+            return write + "@" + dot + " at " + maker;
+        }
+    }
+
+    private final History history;
+    private final Map<WriteIdentity, UserWrite> writes = new HashMap<>();
+    private final Map<Key, Set<Dot>> registered = new HashMap<>();
+    private final Map<Key, List<Attempt>> attempts = new HashMap<>();
+    private final Map<Key, Map<String, FieldValue>> values = new HashMap<>();
+    private BiConsumer<Attempt, KeyState> onAttempt = (attempt, before) -> {};
+
+    PatchAttempts(History history) {
+        this.history = history;
+    }
+
+    /** Returns the text of each value in a patch or an object, by field. */
+    static Map<String, String> fieldsIn(byte[] json) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (Matcher field = FIELD.matcher(new String(json, StandardCharsets.UTF_8)); field.find(); ) {
+            fields.put(field.group(1), field.group(2));
+        }
+        return fields;
+    }
+
+    /** {@code then} gets each new attempt, and its coordinator's state before it. */
+    void whenDecided(BiConsumer<Attempt, KeyState> then) {
+        onAttempt = then;
+    }
+
+    List<Attempt> of(Key key) {
+        return attempts.computeIfAbsent(key, any -> new ArrayList<>());
+    }
+
+    /** Returns the values by field and number of the patch, such as {@code a=7}. */
+    Map<String, FieldValue> valuesOf(Key key) {
+        return values.computeIfAbsent(key, any -> new LinkedHashMap<>());
+    }
+
+    /** Returns the value that a field or a field tombstone stands for. */
+    FieldValue valueOf(Key key, Version version) {
+        UserWrite write = writes.get(version.sibling().identity());
+        String field = version.sibling().fieldName();
+        return valuesOf(key).computeIfAbsent(field + "=" + write.number(), any -> new FieldValue(write, field));
+    }
+
+    @Override
+    public void onBegin(Operation operation) {
+        if (operation.write() != null) {
+            writes.put(operation.write().request().identity(), operation.write());
+        }
+    }
+
+    @Override
+    public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
+        Set<Dot> known = registered.computeIfAbsent(key, any -> new HashSet<>());
+        List<Version> made = after.state().live().stream()
+                .filter(one -> known.add(one.dot()))
+                .toList();
+        if (made.isEmpty()) {
+            return;
+        }
+        if (!made.stream()
+                .allMatch(version -> writes.containsKey(version.sibling().identity()))) {
+            history.violated("each version has a write", node + " has " + made + "; key=" + key);
+            return;
+        }
+        UserWrite write = writes.get(made.get(0).sibling().identity());
+        Attempt attempt = new Attempt(write, key, made.get(0).dot(), node, after.state());
+        for (FieldValue value : valuesOf(key).values()) {
+            if (value.write != write && attempt.names(value.field) && isReplacedIn(after.state(), value)) {
+                value.replacedBy.add(attempt);
+            }
+        }
+        for (Version version : made) {
+            write.dots().add(version.dot());
+            if (version.sibling().role() == FieldRole.FIELD) {
+                valueOf(key, version).dots.put(version.dot(), attempt);
+            } else if (version.sibling().role() != FieldRole.PATCH
+                    && version.sibling().role() != FieldRole.NONE) {
+                valueOf(key, version).write.dots().add(version.dot()); // a retry is acknowledged with it
+            }
+        }
+        onAttempt.accept(attempt, before.state());
+        of(key).add(attempt);
+    }
+
+    private static boolean isReplacedIn(KeyState state, FieldValue value) {
+        DottedSet known = state.known();
+        return value.dots.keySet().stream()
+                .anyMatch(dot -> known.contains(dot) && state.version(dot).isEmpty());
+    }
+}

@@ -1,0 +1,204 @@
+package dev.stator.node.sim;
+
+import dev.stator.node.message.ReadOutcome;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Table;
+import dev.stator.node.sim.PatchAttempts.Attempt;
+import dev.stator.node.sim.PatchAttempts.FieldValue;
+import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Version;
+import dev.stator.ring.Key;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks the promises of patches (CONSISTENCY, "Objects and patches"; PROTOCOL §7). {@link AckedWrites} checks that
+ * reads know the acknowledged ones.
+ *
+ * <ol>
+ *   <li>A get shows one object. If it knows a value that no known write of that field has seen, it shows such a value:
+ *       changes of other fields and concurrent removals take nothing away.
+ *   <li>A value that a known removal has seen is not shown, under whichever dot. Only another attempt may return, once
+ *       the field tombstone is dropped or purged.
+ *   <li>A field tombstone is not dropped while an owner holds an attempt of its own that the coordinator does not know.
+ *   <li>A write replaces the earlier acknowledged values of its fields if it knows them, and under gentle faults it
+ *       does. A delete with a context leaves the patches that the context does not know.
+ *   <li>A coordinator that knows a write decides it again only after eight others.
+ *   <li>At the end all nodes show the same.
+ * </ol>
+ */
+final class PatchPromises implements Checker {
+    private final History history;
+    private final Cluster cluster;
+    private final PatchAttempts attempts;
+    private final Purges purges;
+    private final Map<UserWrite, Long> inQuorumSince = new HashMap<>();
+    private final Set<FieldValue> forgotten = new HashSet<>();
+    private final Map<Key, Map<String, String>> shownAtTheEnd = new HashMap<>();
+
+    PatchPromises(History history, Cluster cluster, PatchAttempts attempts, Purges purges) {
+        this.history = history;
+        this.cluster = cluster;
+        this.attempts = attempts;
+        this.purges = purges;
+        attempts.whenDecided((attempt, before) -> {
+            checkOnce(attempt, before);
+            checkDropped(attempt, before);
+            if (attempt.write().isPlain()) {
+                checkReplaces(attempt);
+            } else {
+                checkLeaves(attempt, before);
+            }
+        });
+    }
+
+    private void checkOnce(Attempt attempt, KeyState before) {
+        List<Attempt> known = attempts.of(attempt.key()).stream()
+                .filter(other -> before.known().contains(other.dot()))
+                .toList();
+        boolean isRepeated = known.stream().anyMatch(other -> other.write() == attempt.write());
+        if (isRepeated
+                && attempt.write().request().isPatch()
+                && known.size() <= KeyState.RECENT_MAX
+                && !hasContexts(known)) {
+            history.violated("a retried patch takes effect once", attempt + " repeats one of " + known);
+        }
+    }
+
+    /** A context makes a node know dots without their writes. */
+    private static boolean hasContexts(List<Attempt> attempts) {
+        return attempts.stream().anyMatch(one -> !one.write().isPlain());
+    }
+
+    private void checkDropped(Attempt attempt, KeyState before) {
+        Set<FieldValue> dropped = tombstonesIn(attempt.key(), before);
+        dropped.removeAll(tombstonesIn(attempt.key(), attempt.state()));
+        for (FieldValue value : dropped) {
+            history.count("field tombstone dropped");
+            forgotten.add(value);
+            value.dots.forEach((dot, other) -> {
+                boolean isHeld = cluster.owners(attempt.key()).contains(other.maker())
+                        && other.maker()
+                                .disk()
+                                .durable(Table.RECORDS, attempt.key())
+                                .state()
+                                .version(dot)
+                                .isPresent();
+                boolean isEarlier = !other.state()
+                                .known()
+                                .contains(value.dots.keySet().iterator().next())
+                        || dot.equals(value.dots.keySet().iterator().next());
+                if (isHeld
+                        && isEarlier
+                        && attempt.write().request().isPatch()
+                        && !attempt.state().known().contains(dot)) {
+                    history.violated("a field tombstone outlasts the owners' attempts", attempt + " forgets " + value);
+                }
+            });
+        }
+    }
+
+    private Set<FieldValue> tombstonesIn(Key key, KeyState state) {
+        Set<FieldValue> values = new HashSet<>();
+        for (Version version : state.live()) {
+            FieldRole role = version.sibling().role();
+            if (role == FieldRole.REMOVED || role == FieldRole.REPLACED) {
+                values.add(attempts.valueOf(key, version));
+            }
+        }
+        return values;
+    }
+
+    private void checkReplaces(Attempt attempt) {
+        long begun = attempt.write().tries().get(0).begun();
+        DottedSet known = attempt.state().known().union(purges.purged(attempt.key()));
+        for (FieldValue value : attempts.valuesOf(attempt.key()).values()) {
+            boolean isEarlier = inQuorumSince.getOrDefault(value.write, Long.MAX_VALUE) < begun;
+            if (!isEarlier || value.dots.size() > 1 || !attempt.names(value.field)) {
+                continue;
+            }
+            boolean isKnown = value.dots.keySet().stream().anyMatch(known::contains);
+            boolean isLive = value.dots.keySet().stream()
+                    .anyMatch(dot -> attempt.state().version(dot).isPresent());
+            boolean mustKnow = cluster.swarm().isGentle && !history.mayBeLost(attempt.key(), 0);
+            if (isLive || !isKnown && mustKnow) {
+                history.violated("a patch replaces the earlier values of its fields", attempt + " leaves " + value);
+            }
+        }
+    }
+
+    private void checkLeaves(Attempt delete, KeyState before) {
+        DottedSet seen = delete.write().request().context().orElseThrow().dots();
+        for (Version version : before.live()) {
+            if (version.sibling().role() == FieldRole.FIELD
+                    && delete.state().version(version.dot()).isEmpty()
+                    && !VersionRegistry.knows(seen, attempts.valueOf(delete.key(), version).write)) {
+                history.violated("a delete removes only the fields that it has seen", delete + " removes " + version);
+            }
+        }
+    }
+
+    @Override
+    public void onEnd(Operation operation) {
+        if (operation.outcome() instanceof WriteOutcome.Written && cluster.isInQuorum(operation)) {
+            inQuorumSince.putIfAbsent(operation.write(), operation.ended());
+        } else if (operation.read() instanceof ReadOutcome.Answer answer) {
+            List<Version> values = answer.state().values();
+            if (values.size() > 1) {
+                history.violated("a get shows one object", operation.toString());
+            }
+            Map<String, String> shown = values.isEmpty()
+                    ? Map.of()
+                    : PatchAttempts.fieldsIn(values.get(0).sibling().bytes());
+            checkShown(operation, answer.state().known(), shown);
+            if (operation.isCalm() && !shown.equals(shownAtTheEnd.computeIfAbsent(operation.key(), any -> shown))) {
+                history.violated(
+                        "all nodes show the same object", operation + " is not " + shownAtTheEnd.get(operation.key()));
+            }
+        }
+    }
+
+    private void checkShown(Operation get, DottedSet read, Map<String, String> shown) {
+        DottedSet purged = purges.purged(get.key());
+        DottedSet known = read.union(purged);
+        Map<String, FieldValue> values = attempts.valuesOf(get.key());
+        shown.forEach((field, number) -> {
+            FieldValue value = values.get(field + "=" + number);
+            if (value == null) {
+                history.violated("each field has a patch", get + " shows " + shown);
+            } else if (isReplaced(value, known, false)) {
+                checkReturned(get, value, known, purged);
+            }
+        });
+        for (FieldValue value : values.values()) {
+            boolean isCurrent =
+                    value.dots.keySet().stream().anyMatch(read::contains) && !isReplaced(value, known, false);
+            if (isCurrent && !shown.containsKey(value.field)) {
+                history.violated("a field stays until it is removed", get + " shows " + shown + " without " + value);
+            }
+        }
+    }
+
+    /** Two patches that each replaced an attempt of the other show one of their values. */
+    private void checkReturned(Operation get, FieldValue value, DottedSet known, DottedSet purged) {
+        boolean isForgotten =
+                forgotten.contains(value) || value.dots.keySet().stream().anyMatch(purged::contains);
+        if (value.dots.size() == 1 || !isForgotten && isReplaced(value, known, true)) {
+            history.violated(
+                    "a removed or replaced field does not return",
+                    get + " shows " + value + ", which " + value.replacedBy + " replaced");
+        } else {
+            history.count("field returned from a second attempt");
+        }
+    }
+
+    private static boolean isReplaced(FieldValue value, DottedSet known, boolean byRemoval) {
+        return value.replacedBy.stream()
+                .anyMatch(by -> known.contains(by.dot()) && (!byRemoval || by.removes(value.field)));
+    }
+}
