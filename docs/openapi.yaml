@@ -8,7 +8,8 @@ info:
 
     A key has 1 to 1,024 bytes. A value is any bytes, with a content type. Concurrent writes leave several versions of
     a key, which a get returns with the status `300`. Merge them, and put the result with the `Stator-Context` of that
-    answer. Most generated clients report a `300` as an error that holds the body and the headers.
+    answer. Most generated clients report a `300` as an error that holds the body and the headers. A JSON object that
+    is written only by patches needs no merging: the store merges its fields.
 
     Errors are `application/problem+json`; the schema `Problem` lists their types. A method that is not described here
     gets `405` with `Allow`, and an unknown path gets `404`. An unknown query parameter gets `400`. The names of
@@ -33,7 +34,8 @@ paths:
       description: |
         The response is `200` for one version, `300` for several, and `404` for none. Each has a `Stator-Context` for
         the next write. An `Accept` that names `application/json` or `multipart/mixed` chooses the format of a `300`,
-        and allows a single value of any type.
+        and allows a single value of any type. The fields that patches have set are one version: a JSON object with
+        sorted names.
       parameters:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/Version'
@@ -94,7 +96,8 @@ paths:
       summary: Write the value of a key
       description: |
         Without `Stator-Context` the put replaces all earlier versions. With one it replaces the versions that the
-        context has seen. The response is `204`; `200` and `300` need `Prefer: return=representation`.
+        context has seen. It replaces the fields of patches in the same way, by a plain value. The response is `204`;
+        `200` and `300` need `Prefer: return=representation`.
       parameters:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/Context'
@@ -118,6 +121,54 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+    patch:
+      operationId: patchValue
+      tags: [keys]
+      summary: Set and remove fields of the JSON object of a key
+      description: |
+        The patch creates the key if needed. Concurrent changes of different top-level fields all stay. Of concurrent
+        changes of one field, one wins, and a set wins over a removal. `Stator-Ttl` and `Stator-Expires` apply to the
+        fields that the patch sets, and each field expires by itself. An object has at most 1,000 fields, and at most
+        1 MiB or the store's `maxValueBytes`, whichever is less.
+
+        The response is `204`; `200` and `300` need `Prefer: return=representation`. Its `ETag` is that of the whole
+        object.
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/ContextOfPatch'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/ContentDigest'
+        - $ref: '#/components/parameters/ReprDigest'
+        - $ref: '#/components/parameters/Digest'
+        - $ref: '#/components/parameters/ContentMd5'
+      requestBody: {$ref: '#/components/requestBodies/Patch'}
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Written'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/ConditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '414': {$ref: '#/components/responses/TooLong'}
@@ -287,6 +338,49 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/TimedOut'}
         '507': {$ref: '#/components/responses/DiskFull'}
+    patch:
+      operationId: patchValueByQuery
+      tags: [keys]
+      summary: Patch the key that the query names
+      description: |
+        The request is the same as `patchValue`.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/ContextOfPatch'
+        - $ref: '#/components/parameters/WriteId'
+        - $ref: '#/components/parameters/Ttl'
+        - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/ContentDigest'
+        - $ref: '#/components/parameters/ReprDigest'
+        - $ref: '#/components/parameters/Digest'
+        - $ref: '#/components/parameters/ContentMd5'
+      requestBody: {$ref: '#/components/requestBodies/Patch'}
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Written'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '405': {$ref: '#/components/responses/MethodNotAllowed'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
+        '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
     delete:
       operationId: deleteValueByQuery
       tags: [keys]
@@ -323,7 +417,7 @@ paths:
     post:
       operationId: runBatch
       tags: [keys]
-      summary: Run up to 1,000 gets, puts and deletes
+      summary: Run up to 1,000 gets, puts, patches and deletes
       description: |
         A batch is not a transaction. Each operation succeeds or fails as its single request would, so check the
         `status` of every result. Operations on one key run in their order, and the others run concurrently. Two
@@ -637,6 +731,13 @@ components:
       in: header
       description: The write replaces the versions that this context has seen. It is from a response about the same key.
       schema: {type: string, minLength: 1}
+    ContextOfPatch:
+      name: Stator-Context
+      in: header
+      description: |
+        A body of the type `application/vnd.stator.fields+json` replaces the versions that this context has seen. A
+        merge patch with a context gets `400`.
+      schema: {type: string, minLength: 1}
     WriteId:
       name: Stator-Write-Id
       in: header
@@ -690,7 +791,7 @@ components:
     Prefer:
       name: Prefer
       in: header
-      description: With `return=representation` the response is that of a get after the put, if that get finds a value.
+      description: With `return=representation` the response is that of a get after the write, if that finds a value.
       schema: {type: string}
     ContentDigest:
       name: Content-Digest
@@ -724,6 +825,18 @@ components:
         application/octet-stream:
           schema: {type: string, format: binary}
         '*/*': {}
+    Patch:
+      description: |
+        The body is a JSON merge patch (RFC 7396). The type `application/vnd.stator.fields+json` is for imports: its
+        object replaces earlier versions as a put does, and is stored as fields.
+      required: true
+      content:
+        application/merge-patch+json:
+          schema: {$ref: '#/components/schemas/MergePatch'}
+        application/json:
+          schema: {$ref: '#/components/schemas/MergePatch'}
+        application/vnd.stator.fields+json:
+          schema: {$ref: '#/components/schemas/Fields'}
     Batch:
       required: true
       content:
@@ -744,7 +857,7 @@ components:
       description: The response has the `ETag` if it is about one key.
       schema: {type: string}
     ETagOfWrite:
-      description: The tag identifies the written version.
+      description: The tag identifies the written version, or the whole object after a patch.
       schema: {type: string}
     LastModified:
       description: The version was written at this HTTP date.
@@ -785,7 +898,7 @@ components:
       description: These parts of the request had no effect. Commas separate their names.
       schema: {type: string}
     PreferenceApplied:
-      description: The header is `return=representation` in the response to a put.
+      description: The header is `return=representation` in the response to a put or patch.
       schema: {type: string}
     Link:
       description: Each link leads to one version. Links that do not fit are left out; the body has all versions.
@@ -805,7 +918,7 @@ components:
       schema: {type: string}
   responses:
     Value:
-      description: The body is the value, with the `Content-Type` of its put.
+      description: The body is the value, with the `Content-Type` of its put. A patched object is `application/json`.
       headers:
         ETag: {$ref: '#/components/headers/ETag'}
         Last-Modified: {$ref: '#/components/headers/LastModified'}
@@ -1033,6 +1146,15 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
+    Conflict:
+      description: The key has a value from a put (`plain-value`), or the store takes no patches (`last-write-wins`).
+      headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
     ConditionFailed:
       description: "`If-Match` or `If-None-Match` does not hold (`condition-failed`)."
       headers:
@@ -1044,7 +1166,7 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     TooLarge:
-      description: The body is too large (`value-too-large`, `batch-too-large`).
+      description: The body (`value-too-large`, `batch-too-large`) or the object (`object-too-large`) is too large.
       headers:
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
@@ -1062,7 +1184,9 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     UnsupportedMediaType:
-      description: The body is encoded (`content-encoding`), or a batch is not JSON (`content-type`).
+      description: |
+        The body is encoded (`content-encoding`), a batch is not JSON (`content-type`), or a patch has an unknown type
+        (`unsupported-media-type`).
       headers:
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
@@ -1181,13 +1305,17 @@ components:
         | `unknown-path` | 404 | The path does not exist. |
         | `method-not-allowed` | 405 | The path does not take the method. |
         | `not-acceptable` | 406 | The response has none of the types in `Accept`. |
+        | `plain-value` | 409 | The key has a value from a put, so it cannot be patched. |
+        | `last-write-wins` | 409 | A store with `LastWriteWins` takes no patches. |
         | `condition-failed` | 412 | The condition does not hold. |
         | `value-too-large` | 413 | The value is above the store's `maxValueBytes`. |
+        | `object-too-large` | 413 | The object would have more than 1,000 fields, 1 MiB or `maxValueBytes`. |
         | `batch-too-large` | 413 | The batch has more than 1,000 operations or 8 MiB. |
         | `key-too-long` | 414 | The key has more than 1,024 bytes. |
         | `target-too-long` | 414 | The path and the query have more than 8 KiB. |
         | `content-encoding` | 415 | The body has a `Content-Encoding`. |
         | `content-type` | 415 | A batch from a browser is not `application/json`. |
+        | `unsupported-media-type` | 415 | The `Content-Type` is not that of a patch. |
         | `expectation-failed` | 417 | The request expects something other than `100-continue`. |
         | `too-many-siblings` | 428 | The key has too many versions. Get it, merge, and put with the context. |
         | `headers-too-large` | 431 | The headers have more than 32 KiB. |
@@ -1211,13 +1339,17 @@ components:
         - https://stator.dev/problems/unknown-path
         - https://stator.dev/problems/method-not-allowed
         - https://stator.dev/problems/not-acceptable
+        - https://stator.dev/problems/plain-value
+        - https://stator.dev/problems/last-write-wins
         - https://stator.dev/problems/condition-failed
         - https://stator.dev/problems/value-too-large
+        - https://stator.dev/problems/object-too-large
         - https://stator.dev/problems/batch-too-large
         - https://stator.dev/problems/key-too-long
         - https://stator.dev/problems/target-too-long
         - https://stator.dev/problems/content-encoding
         - https://stator.dev/problems/content-type
+        - https://stator.dev/problems/unsupported-media-type
         - https://stator.dev/problems/expectation-failed
         - https://stator.dev/problems/too-many-siblings
         - https://stator.dev/problems/headers-too-large
@@ -1261,11 +1393,33 @@ components:
         expires: {type: string, format: date-time, description: The version expires at this time.}
         size: {type: integer, description: The value has this many bytes. Only the body of a `300` has the field.}
         value: {type: string, format: byte, description: The value is in base64.}
+        fields: {type: boolean, description: The value is a JSON object whose fields patches have set.}
+        fieldExpires: {$ref: '#/components/schemas/FieldExpires'}
       example:
         version: 6f1c8a3e2d100b5a
         contentType: text/plain
         lastModified: '2030-03-04T10:00:00.250Z'
         value: bWlsaw==
+    MergePatch:
+      type: object
+      description: |
+        Each member sets the field of its name, and `null` removes the field. A nested object is merged into the value
+        of its field. A name has at most 512 bytes, and appears once.
+      additionalProperties: {nullable: true}
+      example: {tea: 2, jam: null}
+    Fields:
+      type: object
+      description: The body has a whole object, and the times at which its fields expire.
+      required: [value]
+      additionalProperties: false
+      properties:
+        value: {type: object, description: Each member becomes a field., additionalProperties: {}}
+        fieldExpires: {$ref: '#/components/schemas/FieldExpires'}
+    FieldExpires:
+      type: object
+      description: The fields of these names expire at these times. The other fields do not expire.
+      additionalProperties: {type: string, format: date-time}
+      example: {tea: '2030-03-04T10:00:00.250Z'}
     KeyLine:
       type: object
       description: A line of a list describes a key, or it is the last line and has only `after`.
@@ -1301,21 +1455,25 @@ components:
       required: [op]
       additionalProperties: false
       properties:
-        op: {type: string, enum: [get, put, delete]}
+        op: {type: string, enum: [get, put, patch, delete]}
         key: {type: string, minLength: 1, maxLength: 1024, description: The key is this text in UTF-8.}
         keyBase64: {type: string, format: byte, description: The key is these bytes in base64.}
         value:
           type: string
           format: byte
           description: |
-            A put requires its value in base64. It may be empty. Where a generated client takes a string for this field,
-            the caller encodes the value.
-        contentType: {type: string, description: A put stores this type. The default is `application/octet-stream`.}
-        ttl: {type: string, description: A put takes the field as `Stator-Ttl`.}
-        expires: {type: string, description: A put takes the field as `Stator-Expires`.}
-        context: {type: string, description: A put or delete takes the field as `Stator-Context`.}
-        writeId: {type: string, description: A put or delete takes the field as `Stator-Write-Id`.}
-        retry: {type: boolean, description: A put or delete takes the field as `Stator-Retry`.}
+            A put requires its value in base64, which may be empty. A patch requires its body in base64. Where a
+            generated client takes a string for this field, the caller encodes the value.
+        contentType:
+          type: string
+          description: |
+            A put stores this type, by default `application/octet-stream`. The body of a patch has this type, by default
+            `application/merge-patch+json`.
+        ttl: {type: string, description: A put or patch takes the field as `Stator-Ttl`.}
+        expires: {type: string, description: A put or patch takes the field as `Stator-Expires`.}
+        context: {type: string, description: A write takes the field as `Stator-Context`.}
+        writeId: {type: string, description: A write takes the field as `Stator-Write-Id`.}
+        retry: {type: boolean, description: A write takes the field as `Stator-Retry`.}
         ifMatch: {type: string, description: 'The field is an `etag` or `*`, as in `If-Match`.'}
         ifNoneMatch: {type: string, description: 'The field is an `etag` or `*`, as in `If-None-Match`.'}
     BatchResults:
