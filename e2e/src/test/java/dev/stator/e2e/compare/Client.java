@@ -9,6 +9,11 @@ interface Client extends AutoCloseable {
 
     CompletionStage<?> write(long number, byte[] value);
 
+    /** Returns the JSON objects, which only a Stator store with siblings has. */
+    default JsonObjects objects() {
+        throw new IllegalStateException("this system has no JSON objects");
+    }
+
     @Override
     void close();
 }

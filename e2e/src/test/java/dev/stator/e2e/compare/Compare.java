@@ -36,6 +36,9 @@ import picocli.CommandLine.Option;
             "  checkout=DIR  durability=Fsync  conflicts=Siblings      for Stator; by default this checkout,",
             "                                                          Buffered and LastWriteWins",
             "",
+            "The workloads 'patches' and 'updates' change one of 20 fields of a JSON object, by a patch or by a get",
+            "and a put with its context. The get and the put count as one request. Both need conflicts=Siblings.",
+            "",
             "'CPU us' is the processor time of all nodes per request, and 'Ratio' divides it by the first system's.",
             "It includes 'Deferred us', which the nodes use after the last answer of a turn until they are quiet.",
             "'Stolen' and 'Others' are the cores that the host and other processes take during a turn.",
@@ -160,11 +163,16 @@ public final class Compare implements Callable<Integer> {
         Optional<Rate> rate = Optional.ofNullable(rateText).map(Rate::parse);
         DataSet data = new DataSet(keys, valueBytes, partitions);
         Waiting waiting = new Waiting(Duration.ofMinutes(waitMinutes));
+        boolean hasObjects = workloads.stream().anyMatch(Workload.ON_OBJECTS::contains);
         WarmUp warmUp = new WarmUp(
+                hasObjects ? workloads : Workload.ON_VALUES,
                 Duration.ofSeconds(warmPeriodSeconds),
                 Duration.ofSeconds(Math.min(warmMinSeconds, warmMaxSeconds)),
                 Duration.ofSeconds(warmMaxSeconds));
         checkOptions(names, rate);
+        require(
+                !hasObjects || specs.stream().allMatch(spec -> spec.conflicts().equals("Siblings")),
+                "the workloads patches and updates need conflicts=Siblings in each --system");
         specs.forEach(SystemSpec::requirePrograms);
 
         try (WorkDirectory directory = WorkDirectory.open(dir, keeps)) {
@@ -185,7 +193,7 @@ public final class Compare implements Callable<Integer> {
                 system.requireMatch(restarts.contains(spec.name()));
                 systems.add(system);
             }
-            prepare(systems, warmUp);
+            prepare(systems, warmUp, hasObjects);
             measure(systems, workloads, rate);
         }
     }
@@ -204,9 +212,13 @@ public final class Compare implements Callable<Integer> {
     }
 
     /** A system that is warm gets one period too, because its client in this JVM is cold. */
-    private void prepare(List<Contender> systems, WarmUp warmUp) throws IOException, InterruptedException {
+    private void prepare(List<Contender> systems, WarmUp warmUp, boolean hasObjects)
+            throws IOException, InterruptedException {
         for (Contender system : systems) {
             system.prepare(restarts.contains(system.name()));
+            if (hasObjects) {
+                system.loadObjects();
+            }
             system.awaitQuiet();
         }
         for (Contender system : systems) {

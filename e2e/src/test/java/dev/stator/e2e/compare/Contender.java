@@ -100,6 +100,11 @@ final class Contender {
         client = servers.connect();
     }
 
+    void loadObjects() {
+        Progress.say("loading %,d objects of each kind into %s", data.keys(), name());
+        Objects.requireNonNull(client).objects().load(data.keys());
+    }
+
     boolean isWarm() throws IOException {
         return note("warm").equals(pids.toString());
     }

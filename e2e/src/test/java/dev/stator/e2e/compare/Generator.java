@@ -73,7 +73,7 @@ final class Generator {
         long number = random.nextLong(data.keys());
         CompletionStage<?> answer = random.nextDouble() < workload.readShare()
                 ? client.readSize(number).thenAccept(this::requireSize)
-                : client.write(number, data.value(random.nextLong()));
+                : write(workload.write(), number);
         var unused = answer.whenComplete((result, failure) -> {
             latencyMicros.recordValue(Math.min(LATENCY_MICROS_MAX, (System.nanoTime() - due) / 1_000));
             if (failure != null) {
@@ -82,6 +82,14 @@ final class Generator {
             }
             free.release();
         });
+    }
+
+    private CompletionStage<?> write(Workload.Write write, long number) {
+        return switch (write) {
+            case OVERWRITE -> client.write(number, data.value(random.nextLong()));
+            case PATCH -> client.objects().patch(number, random.nextInt(JsonObjects.FIELDS), random.nextLong());
+            case UPDATE -> client.objects().update(number, random.nextInt(JsonObjects.FIELDS), random.nextLong());
+        };
     }
 
     private void requireSize(int bytes) {

@@ -66,6 +66,12 @@ final class StatorServers implements Servers {
         return new JavaClient(store.client());
     }
 
+    static void requireWritten(WriteResult result) {
+        if (!(result instanceof WriteResult.Written)) {
+            throw new JobFailure(result.toString());
+        }
+    }
+
     private static String manifest(SystemSpec spec, DataSet data, int nodes) {
         return """
                 apiVersion: stator.dev/v1alpha1
@@ -89,11 +95,12 @@ final class StatorServers implements Servers {
 
         @Override
         public CompletionStage<?> write(long number, byte[] value) {
-            return client.put(Key.of(DataSet.keyName(number)), value).thenAccept(result -> {
-                if (!(result instanceof WriteResult.Written)) {
-                    throw new JobFailure(result.toString());
-                }
-            });
+            return client.put(Key.of(DataSet.keyName(number)), value).thenAccept(StatorServers::requireWritten);
+        }
+
+        @Override
+        public JsonObjects objects() {
+            return new JsonObjects(client);
         }
 
         @Override

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends all workloads to a system, period after period, until its processor time per request no longer falls. */
-record WarmUp(Duration period, Duration min, Duration max) {
+/** Sends its workloads to a system, period after period, until its processor time per request no longer falls. */
+record WarmUp(List<Workload> workloads, Duration period, Duration min, Duration max) {
     /** More requests in flight leave the compiler threads too little time. */
     private static final Pace PACE = Pace.inFlight(16);
 
@@ -47,8 +47,8 @@ record WarmUp(Duration period, Duration min, Duration max) {
     /** Returns the mean of the workloads' processor time per request, in microseconds. */
     double runPeriod(Contender system) throws IOException, InterruptedException {
         List<Turn> turns = new ArrayList<>();
-        for (Workload workload : Workload.ALL) {
-            turns.add(system.send(workload, PACE, period.dividedBy(Workload.ALL.size())));
+        for (Workload workload : workloads) {
+            turns.add(system.send(workload, PACE, period.dividedBy(workloads.size())));
         }
         double cost = turns.stream().mapToDouble(Turn::cpuMicros).average().orElseThrow();
         Turn all = turns.stream().reduce(Turn::plus).orElseThrow();

@@ -1,11 +1,25 @@
 package dev.stator.e2e.compare;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A mix of reads and overwrites of uniformly chosen keys. */
-record Workload(String name, double readShare) {
-    static final List<Workload> ALL =
-            List.of(new Workload("writes", 0), new Workload("half-reads", 0.5), new Workload("95-reads", 0.95));
+/** A mix of reads and writes of uniformly chosen keys. */
+record Workload(String name, double readShare, Write write) {
+    /** The kinds of writes. A patch and an update change one field of a JSON object, and have keys of their own. */
+    enum Write {
+        OVERWRITE,
+        PATCH,
+        UPDATE
+    }
+
+    static final List<Workload> ON_VALUES = List.of(
+            new Workload("writes", 0, Write.OVERWRITE),
+            new Workload("half-reads", 0.5, Write.OVERWRITE),
+            new Workload("95-reads", 0.95, Write.OVERWRITE));
+    static final List<Workload> ON_OBJECTS =
+            List.of(new Workload("patches", 0, Write.PATCH), new Workload("updates", 0, Write.UPDATE));
+    private static final List<Workload> ALL =
+            Stream.concat(ON_VALUES.stream(), ON_OBJECTS.stream()).toList();
 
     static Workload named(String name) {
         return ALL.stream()
