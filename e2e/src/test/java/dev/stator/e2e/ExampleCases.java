@@ -4,19 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.ReadResult;
-import dev.stator.client.Sibling;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,7 +30,8 @@ abstract class ExampleCases {
             "java -XX:TieredStopAtLevel=1 -cp 'cli/target/lib/*' docs/examples/cart/Cart.java";
     private static final String PYTHON = "python3 docs/examples/cart/cart.py";
     private static final String GO = "go run docs/examples/cart/cart.go";
-    private static final String NODE = "node docs/examples/cart/cart.mjs";
+    private static final String NODE = "NODE_EXTRA_CA_CERTS=$STORE_CA node docs/examples/cart/cart.mjs";
+    private static final String BY_HAND = "python3 docs/examples/cart/merge_by_hand.py";
     private static final String UP = "./stator up --detach\n";
 
     private final Shell shell;
@@ -47,9 +46,9 @@ abstract class ExampleCases {
 
     @BeforeAll
     void requirePrograms() {
-        assumeThat(shell.bash("python3 -c 'import requests' && type go node openssl", 60)
+        assumeThat(shell.bash("python3 -c 'import requests' && type go node curl openssl", 60)
                         .exit())
-                .as("Python with requests, Go, Node.js and OpenSSL are installed")
+                .as("Python with requests, Go, Node.js, curl and OpenSSL are installed")
                 .isZero();
     }
 
@@ -60,7 +59,7 @@ abstract class ExampleCases {
 
     @Test
     void commandsOfThePagePrintWhatThePageShows() throws IOException {
-        Page page = Page.of("APPLICATIONS.md");
+        Page page = Page.of("APPLICATIONS.md").withOneConsole();
 
         Shell.Result result = shell.bash(page.commands().replace(UP, ""), 180);
 
@@ -69,78 +68,96 @@ abstract class ExampleCases {
 
     @ParameterizedTest
     @ValueSource(strings = {JAVA, PYTHON, GO, NODE})
-    void exampleMergesSiblingsAndRetriesUnderTheSameWriteId(String example)
-            throws IOException, GeneralSecurityException {
+    void exampleRetriesAPatchUnderTheSameWriteId(String example) throws IOException, GeneralSecurityException {
         String key = "carts//ä +&" + example.hashCode();
-        // Each version has removed a line that the other one has, so a wrong merge fails in either order.
-        putSiblings(key, "{'a':'milk','b':'','c':'salt','d':'rum'}", "{'a':'milk','b':'tea','c':'','e':'crème'}");
+        patch(key, "{\"milk\":2}");
 
         try (LossyProxy proxy = new LossyProxy(cluster, shell.directory())) {
-            Shell.Result result = run(proxy.url(), example + " '" + key + "' add jam");
+            Shell.Result result = run(proxy.url(), example + " '" + key + "' add 'jam \"extra\"'");
 
-            assertThat(result.orFail().out()).matches("cr.+me, jam, milk, rum\n");
-            assertThat(proxy.requests().get(0).status()).isEqualTo(300);
-            List<LossyProxy.Request> puts = proxy.timelyPuts();
-            assertThat(puts)
-                    .as("puts of %s", proxy.requests())
-                    .extracting(LossyProxy.Request::status)
-                    .startsWith(204, 204);
-            assertThat(puts.get(0).writeId()).isNotEmpty();
-            assertThat(puts.get(0).context()).isNotEmpty();
-            assertThat(puts).containsOnly(puts.get(0));
+            assertThat(result.orFail().out()).isEqualTo("{\"jam \\\"extra\\\"\":1,\"milk\":2}\n");
+            assertRetriedTheSameWrite(proxy);
         }
-        assertThat(client.get(Key.of(key)).join()).isInstanceOf(ReadResult.Found.class);
-        assertThat(lines(key).values()).containsExactlyInAnyOrder("milk", "", "", "rum", "crème", "jam");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {PYTHON, GO, NODE})
-    void exampleKeepsTheIdOfARemovedLine(String example) throws IOException {
+    @ValueSource(strings = {JAVA, PYTHON, GO, NODE})
+    void exampleRemovesAnItem(String example) {
         String key = "carts/removed" + example.hashCode();
-        putSiblings(key, "{'a':'milk','b':'tea'}");
+        patch(key, "{\"milk\":2,\"tea\":1}");
 
         Shell.Result result = run(cluster.node(0).url(), example + " " + key + " remove tea");
 
-        assertThat(result.orFail().out()).isEqualTo("milk\n");
-        assertThat(lines(key)).isEqualTo(Map.of("a", "milk", "b", ""));
+        assertThat(result.orFail().out()).isEqualTo("{\"milk\":2}\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {PYTHON, GO, NODE})
-    void exampleDoesNotTakeAWrongUrlForAnEmptyCart(String example) {
-        Shell.Result result = run(cluster.node(0).url() + "/wrong", example + " carts/wrong add tea");
+    void exampleShowsAMissingCartAsEmpty(String example) {
+        Shell.Result result = run(cluster.node(0).url(), example + " carts/missing");
+
+        assertThat(result.orFail().out()).isEqualTo("{}\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PYTHON + " carts/wrong",
+                GO + " carts/wrong",
+                NODE + " carts/wrong",
+                BY_HAND + " carts/wrong add tea"
+            })
+    void exampleDoesNotTakeAWrongUrlForAnEmptyCart(String command) {
+        Shell.Result result = run(cluster.node(0).url() + "/wrong", command);
 
         assertThat(result.exit()).isEqualTo(1);
         assertThat(result.err()).contains("GET carts/wrong is not confirmed: 404");
     }
 
     @Test
-    void concurrentShoppersLoseNoItemWhileANodeIsKilled() throws IOException {
-        String key = "carts/family";
-        Cluster.Node node = cluster.node(0);
-        CompletableFuture<Shell.Result> shoppers =
-                CompletableFuture.supplyAsync(() -> run(node.url(), JAVA + " " + key + " shop 8"));
-        Eventually.await("the first items")
-                .until(() -> shoppers.isDone() || lines(key).size() >= 16);
+    void mergeByHandJoinsSiblingsAndRetriesUnderTheSameWriteId() throws IOException, GeneralSecurityException {
+        String key = "carts//ä +&";
+        // Each version has removed a line that the other one has, so a wrong merge fails in either order.
+        putSiblings(key, "{'a':'milk','b':'','c':'salt','d':'rum'}", "{'a':'milk','b':'tea','c':'','e':'crème'}");
 
-        ProcessHandle process = ProcessHandle.of(node.pid()).orElseThrow();
-        process.destroyForcibly();
-        int linesAtTheKill = lines(key).size();
-        Shell.Result result = shoppers.join();
-        Eventually.await("the restart of the node")
-                .until(() -> cluster.node(0).pid() != node.pid() && cluster.isReady(0));
+        try (LossyProxy proxy = new LossyProxy(cluster, shell.directory())) {
+            Shell.Result result = run(proxy.url(), BY_HAND + " '" + key + "' add jam");
 
-        // Each round of a shopper leaves one line with an item and one removed line.
-        Map<String, String> lines = lines(key);
-        assertThat(result.orFail().out())
-                .isEqualTo(
-                        "The cart holds " + lines.size() / 2 + " items. None is lost, and no removed item is back.\n");
-        assertThat(lines.values()).filteredOn(String::isEmpty).hasSize(lines.size() / 2);
-        assertThat(lines).as("the shoppers go on after the kill").hasSizeGreaterThan(linesAtTheKill + 8);
+            assertThat(result.orFail().out()).matches("cr.+me, jam, milk, rum\n");
+            assertThat(proxy.requests().get(0).status()).isEqualTo(300);
+            assertRetriedTheSameWrite(proxy);
+            assertThat(proxy.timelyWrites().get(0).context()).isNotEmpty();
+        }
+        assertThat(lines(key).values()).containsExactlyInAnyOrder("milk", "", "", "rum", "crème", "jam");
+    }
+
+    @Test
+    void mergeByHandKeepsTheIdOfARemovedLine() throws IOException {
+        String key = "carts/removed";
+        putSiblings(key, "{'a':'milk','b':'tea'}");
+
+        Shell.Result result = run(cluster.node(0).url(), BY_HAND + " " + key + " remove tea");
+
+        assertThat(result.orFail().out()).isEqualTo("milk\n");
+        assertThat(lines(key)).isEqualTo(Map.of("a", "milk", "b", ""));
+    }
+
+    private static void assertRetriedTheSameWrite(LossyProxy proxy) {
+        List<LossyProxy.Request> writes = proxy.timelyWrites();
+        assertThat(writes)
+                .as("writes of %s", proxy.requests())
+                .extracting(LossyProxy.Request::status)
+                .startsWith(204, 204);
+        assertThat(writes.get(0).writeId()).isNotEmpty();
+        assertThat(writes).containsOnly(writes.get(0));
     }
 
     private Shell.Result run(String url, String command) {
-        return shell.bash("STORE_URL=" + url + " STORE_CA='" + cluster.ca() + "' " + command, 120);
+        return shell.bash("export STORE_URL=" + url + " STORE_CA='" + cluster.ca() + "'; " + command, 120);
+    }
+
+    private void patch(String key, String json) {
+        assertThat(client.patch(Key.of(key), json).join()).isInstanceOf(WriteResult.Written.class);
     }
 
     private void putSiblings(String key, String... carts) {
@@ -154,22 +171,10 @@ abstract class ExampleCases {
         }
     }
 
-    /** Returns the lines of all versions of a cart. A removed line has the empty item. */
+    /** Returns the lines of a cart that has one version. A removed line has the empty item. */
     private Map<String, String> lines(String key) throws IOException {
-        ReadResult result = Eventually.await("a read of " + key)
-                .until(() -> client.get(Key.of(key)).join(), read -> !(read instanceof ReadResult.Failed));
-        List<byte[]> versions = List.of();
-        if (result instanceof ReadResult.Found found) {
-            versions = List.of(found.value());
-        } else if (result instanceof ReadResult.Siblings siblings) {
-            versions = siblings.versions().stream().map(Sibling::value).toList();
-        }
-        Map<String, String> lines = new HashMap<>();
-        for (byte[] version : versions) {
-            for (var line : JSON.readTree(version).properties()) {
-                lines.merge(line.getKey(), line.getValue().asText(), (one, other) -> one.isEmpty() ? one : other);
-            }
-        }
-        return lines;
+        ReadResult result = client.get(Key.of(key)).join();
+        assertThat(result).isInstanceOf(ReadResult.Found.class);
+        return JSON.readValue(((ReadResult.Found) result).value(), new TypeReference<>() {});
     }
 }

@@ -330,7 +330,7 @@ abstract class GatewayCases {
             WriteResult result = client.put(Key.of("repeated"), MILK).join();
 
             assertThat(result).isInstanceOf(WriteResult.Written.class);
-            List<LossyProxy.Request> puts = node.timelyPuts();
+            List<LossyProxy.Request> puts = node.timelyWrites();
             assertThat(puts).hasSizeGreaterThan(1).containsOnly(puts.get(0));
             assertThat(node.requests())
                     .extracting(LossyProxy.Request::writeId)

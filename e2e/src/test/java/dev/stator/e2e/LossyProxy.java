@@ -27,16 +27,20 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Passes requests for keys to one node, records them, and loses the answer to the first put that the node acknowledges:
- * the client's connection closes. It does not serve the ring, so a client cannot bypass it.
+ * Passes requests for keys to one node, records them, and loses the answer to the first put or patch that the node
+ * acknowledges: the client's connection closes. It does not serve the ring, so a client cannot bypass it.
  */
 final class LossyProxy implements AutoCloseable {
     private static final char[] PASSWORD = "password".toCharArray();
 
     /** A request, and the status with which the node has answered it. A missing header is empty. */
     record Request(String method, String writeId, String context, String authorization, String body, int status) {
-        boolean isAcknowledgedPut() {
-            return method.equals("PUT") && status == 204;
+        boolean isPutOrPatch() {
+            return method.equals("PUT") || method.equals("PATCH");
+        }
+
+        boolean isAcknowledged() {
+            return isPutOrPatch() && status == 204;
         }
     }
 
@@ -69,12 +73,12 @@ final class LossyProxy implements AutoCloseable {
     }
 
     /**
-     * Returns the puts, except those with 503 or 504. A slow machine causes these, for example when an attempt arrives
-     * after its {@code Stator-Deadline}.
+     * Returns the puts and patches, except those with 503 or 504. A slow machine causes these, for example when an
+     * attempt arrives after its {@code Stator-Deadline}.
      */
-    List<Request> timelyPuts() {
+    List<Request> timelyWrites() {
         return requests.stream()
-                .filter(request -> request.method().equals("PUT") && request.status() != 503 && request.status() != 504)
+                .filter(request -> request.isPutOrPatch() && request.status() != 503 && request.status() != 504)
                 .toList();
     }
 
@@ -115,7 +119,7 @@ final class LossyProxy implements AutoCloseable {
                 header(exchange, "Authorization"),
                 new String(body, UTF_8),
                 answer.statusCode());
-        boolean isLost = request.isAcknowledgedPut() && requests.stream().noneMatch(Request::isAcknowledgedPut);
+        boolean isLost = request.isAcknowledged() && requests.stream().noneMatch(Request::isAcknowledged);
         requests.add(request);
         if (isLost) {
             throw new IOException("the answer is lost"); // the server then closes the connection

@@ -33,6 +33,11 @@ record Page(String text) {
         }
     }
 
+    /** Returns the page with all its console blocks joined into one. */
+    Page withOneConsole() {
+        return new Page(text.replaceAll("(?s)(?<=\n)```\n(?:(?!```).)*```console\n", ""));
+    }
+
     /** Returns the first code block of this language. */
     String block(String language) {
         Matcher block = Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(text);
