@@ -14,8 +14,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Uses one store through the Java client, the command, the example programs and a gateway. Each test has keys of its
- * own, and leaves all nodes running. The order only saves time: tests that read all keys come first.
+ * Uses one store through the Java client, the command, plain HTTP, the example programs and a gateway. Each test has
+ * keys of its own, and leaves all nodes running. The order only saves time: tests that read all keys come first.
  */
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -77,6 +77,13 @@ class ApiIT {
     class Examples extends ExampleCases {
         Examples() {
             super(shell, cluster);
+        }
+    }
+
+    @Nested
+    class SharedCart extends SharedCartCases {
+        SharedCart() {
+            super(cluster);
         }
     }
 

@@ -55,6 +55,8 @@ class LinksIT {
         put(eu, "order", "milk");
         await(us, "gone", "soon");
         await(us, "order", "milk");
+        patch(eu, "basket", "{'rum':1,'salt':1}");
+        await(us, "basket", json("{'rum':1,'salt':1}"));
 
         writeAndRefuseARestoreWhileUsIsDown();
         eu.inProcess("down").orFail();
@@ -70,6 +72,7 @@ class LinksIT {
         us.inProcess("down").orFail();
         put(eu, "cart", "milk");
         put(eu, "large", MEBIBYTE);
+        patch(eu, "basket", "{'milk':1,'rum':null}");
         eu.inProcess("delete", "gone", "--timeout", "10s").orFail();
         eu.awaitLink("Unreachable");
 
@@ -82,10 +85,13 @@ class LinksIT {
     private void storesThatWereApartGetEachOthersWritesAndMergeThemUnderOneContext() throws InterruptedException {
         us.upAgain().orFail();
         put(us, "cart", "tea");
+        patch(us, "basket", "{'tea':2}");
         eu.upAgain().orFail();
 
         await(us, "large", MEBIBYTE);
         await(us, "gone");
+        await(eu, "basket", json("{'milk':1,'salt':1,'tea':2}"));
+        await(us, "basket", json("{'milk':1,'salt':1,'tea':2}"));
         ReadResult.Siblings both = (ReadResult.Siblings) await(eu, "cart", "milk", "tea");
         put(us, "cart", "milk, tea", WriteOptions.PLAIN.withContext(both.context()));
         await(eu, "cart", "milk, tea");
@@ -149,6 +155,16 @@ class LinksIT {
             assertThat(client.blocking().put(Key.of(key), value.getBytes(UTF_8), options))
                     .isInstanceOf(WriteResult.Written.class);
         }
+    }
+
+    private static void patch(Cluster cluster, String key, String fields) throws InterruptedException {
+        try (StatorClient client = cluster.patientClient()) {
+            assertThat(client.blocking().patch(Key.of(key), json(fields))).isInstanceOf(WriteResult.Written.class);
+        }
+    }
+
+    private static String json(String withSingleQuotes) {
+        return withSingleQuotes.replace('\'', '"');
     }
 
     private static ReadResult await(Cluster cluster, String key, String... values) {

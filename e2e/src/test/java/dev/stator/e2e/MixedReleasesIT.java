@@ -54,7 +54,11 @@ class MixedReleasesIT {
         try (Cluster cluster = Cluster.up(released, directory, FOUR);
                 StatorClient client = cluster.patientClient();
                 Crowd crowd = new Crowd(client, random)) {
+            PlainHttp http = new PlainHttp(cluster);
             for (Cluster.Node node : cluster.nodes()) {
+                if (!node.name().equals(cluster.node(0).name())) { // The first node is upgraded, and this one is not.
+                    assertRefusesPatches(http);
+                }
                 crowd.start(tally);
                 awaitOperations();
                 cluster.inProcess("stop", node.name()).orFail();
@@ -76,7 +80,29 @@ class MixedReleasesIT {
 
             assertThat(crowd.violations()).isEmpty();
             assertThat(tally.notDone()).isEmpty();
+            assertTakesPatches(http);
         }
+    }
+
+    /** A busy node may refuse a patch for another reason first, but no attempt may succeed. */
+    private static void assertRefusesPatches(PlainHttp http) {
+        PlainHttp.Answer answer = Eventually.await("the refusal of a patch")
+                .until(
+                        () -> http.patch(0, "patched", "early", "{\"rum\":1}"),
+                        patched -> !patched.asksForRetry() || patched.body().contains("/older-release"));
+
+        assertThat(answer.status()).as(answer.body()).isEqualTo(503);
+    }
+
+    /** The nodes learn of the last upgrade a moment after it. The refused patches have left no field. */
+    private static void assertTakesPatches(PlainHttp http) {
+        PlainHttp.Answer patched = Eventually.await("a patch after the upgrade")
+                .until(() -> http.patch(0, "patched", "late", "{\"tea\":2}"), answer -> !answer.asksForRetry());
+        PlainHttp.Answer read = Eventually.await("a get of the patched key")
+                .until(() -> http.get(3, "patched"), answer -> !answer.asksForRetry());
+
+        assertThat(patched.status()).as(patched.body()).isEqualTo(204);
+        assertThat(read).isEqualTo(new PlainHttp.Answer(200, "{\"tea\":2}"));
     }
 
     @Test
