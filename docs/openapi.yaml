@@ -912,6 +912,9 @@ components:
     RetryAfter:
       description: Send the request again after this many seconds.
       schema: {type: integer, minimum: 0}
+    AcceptPatch:
+      description: A patch may have this `Content-Type`.
+      schema: {type: string}
     Allow:
       description: The path takes these methods.
       required: true
@@ -1188,6 +1191,7 @@ components:
         The body is encoded (`content-encoding`), a batch is not JSON (`content-type`), or a patch has an unknown type
         (`unsupported-media-type`).
       headers:
+        Accept-Patch: {$ref: '#/components/headers/AcceptPatch'}
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
