@@ -77,16 +77,16 @@ final class BatchCodec {
         json.writeStartObject();
         json.writeStringField("op", query.method().name().toLowerCase(Locale.ROOT));
         writeBase64("keyBase64", query.key().orElseThrow().bytes(), json);
-        if (query.method() == HttpMethod.PUT) {
+        if (query.hasValue()) {
             writeBase64("value", query.body(), json);
         }
         boolean isRetry = false;
         for (int i = 0; i < query.headers().size(); i += 2) {
             String header = query.headers().get(i);
-            boolean isOfPuts = header.equals("content-type") || header.equals("stator-ttl");
+            boolean isOfValues = header.equals("content-type") || header.equals("stator-ttl");
             if (header.equals("stator-retry")) {
                 isRetry = true;
-            } else if (query.method() == HttpMethod.PUT || !isOfPuts) { // a single delete ignores these
+            } else if (query.hasValue() || !isOfValues) { // a single delete ignores these
                 json.writeStringField(
                         Objects.requireNonNull(FIELDS.get(header), header),
                         query.headers().get(i + 1));

@@ -28,6 +28,16 @@ public final class BatchingClient {
         return send(client.write(HttpMethod.PUT, key, options, value), Results::ofWrite);
     }
 
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public CompletableFuture<WriteResult> patch(Key key, byte[] json, WriteOptions options) {
+        return send(client.patching(key, json, options), Results::ofWrite);
+    }
+
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public CompletableFuture<WriteResult> patch(Key key, byte[] json) {
+        return patch(key, json, WriteOptions.PLAIN);
+    }
+
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
         return send(client.write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
     }

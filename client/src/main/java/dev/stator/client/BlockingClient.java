@@ -2,6 +2,7 @@ package dev.stator.client;
 
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -31,6 +32,26 @@ public final class BlockingClient {
 
     public WriteResult put(Key key, byte[] value, WriteOptions options) throws InterruptedException {
         return client.await(client.write(HttpMethod.PUT, key, options, value), Results::ofWrite);
+    }
+
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public WriteResult patch(Key key, byte[] json, WriteOptions options) throws InterruptedException {
+        return client.await(client.patching(key, json, options), Results::ofWrite);
+    }
+
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public WriteResult patch(Key key, byte[] json) throws InterruptedException {
+        return patch(key, json, WriteOptions.PLAIN);
+    }
+
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public WriteResult patch(Key key, String json, WriteOptions options) throws InterruptedException {
+        return patch(key, json.getBytes(StandardCharsets.UTF_8), options);
+    }
+
+    /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
+    public WriteResult patch(Key key, String json) throws InterruptedException {
+        return patch(key, json, WriteOptions.PLAIN);
     }
 
     public WriteResult delete(Key key, WriteOptions options) throws InterruptedException {

@@ -272,7 +272,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         headers.set(HttpHeaderNames.HOST, node.authority());
         add(headers, query.delayedBy(attempts.waitedNanos()).headers());
         add(headers, login);
-        if (query.method() == HttpMethod.PUT || isBatch()) {
+        if (query.hasValue() || isBatch()) {
             headers.set(HttpHeaderNames.CONTENT_LENGTH, query.body().length);
         }
         if ((query.method() == HttpMethod.DELETE || isBatch()) && attempts.mayBeApplied()) {

@@ -27,6 +27,9 @@ final class ProblemReader {
         }
         JsonNode problem = answer.status() < 400 ? MissingNode.getInstance() : parse(answer);
         String detail = problem.path("detail").asText();
+        if (answer.status() == 405 && !answer.isForeign() && detail.startsWith("PATCH ")) {
+            return "a node of an older release does not know PATCH; upgrade the store, and then try again";
+        }
         String said = detail.isEmpty() ? problem.path("title").asText() : detail;
         String text = said.isEmpty() ? excerpt(answer) : said;
         if (!answer.isForeign()) {

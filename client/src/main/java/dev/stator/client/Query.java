@@ -26,6 +26,11 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
         return new Query(Optional.of(key), HttpMethod.GET, KeyPath.target(key), List.of(), NO_BODY);
     }
 
+    /** Returns whether this is a put or a patch: the writes with a body, a content type and a TTL. */
+    boolean hasValue() {
+        return method == HttpMethod.PUT || method == HttpMethod.PATCH;
+    }
+
     /** Returns the same write, of which an earlier attempt may still arrive. */
     Query repeated() {
         List<String> more = new ArrayList<>(headers);

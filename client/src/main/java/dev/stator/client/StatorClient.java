@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,6 +53,7 @@ import java.util.function.Function;
 public final class StatorClient implements AutoCloseable {
     static final String GIVEN_UP = "the caller cancelled the request";
 
+    private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final long RING_SECONDS = 15;
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
@@ -138,6 +140,33 @@ public final class StatorClient implements AutoCloseable {
 
     public CompletableFuture<WriteResult> put(Key key, byte[] value) {
         return put(key, value, WriteOptions.PLAIN);
+    }
+
+    /**
+     * Changes fields of the key's JSON object, as RFC 7396 says, and creates the key if needed. Concurrent patches of
+     * different fields all stay. A key with a value from a put refuses a patch.
+     *
+     * @param json an object in UTF-8, in which null removes a field. The array itself is sent: do not change it until
+     *     the future is complete
+     * @param options without a context. A TTL applies to the fields that this patch sets
+     */
+    public CompletableFuture<WriteResult> patch(Key key, byte[] json, WriteOptions options) {
+        return send(patching(key, json, options), Results::ofWrite, callbacks);
+    }
+
+    /** See {@link #patch(Key, byte[], WriteOptions)}. */
+    public CompletableFuture<WriteResult> patch(Key key, byte[] json) {
+        return patch(key, json, WriteOptions.PLAIN);
+    }
+
+    /** See {@link #patch(Key, byte[], WriteOptions)}. */
+    public CompletableFuture<WriteResult> patch(Key key, String json, WriteOptions options) {
+        return patch(key, json.getBytes(StandardCharsets.UTF_8), options);
+    }
+
+    /** See {@link #patch(Key, byte[], WriteOptions)}. */
+    public CompletableFuture<WriteResult> patch(Key key, String json) {
+        return patch(key, json, WriteOptions.PLAIN);
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
@@ -252,6 +281,11 @@ public final class StatorClient implements AutoCloseable {
     Query write(HttpMethod method, Key key, WriteOptions options, byte[] value) {
         String writeId = options.writeId().orElseGet(() -> writeIdPrefix + Long.toHexString(writes.incrementAndGet()));
         return new Query(Optional.of(key), method, KeyPath.target(key), options.headers(writeId), value);
+    }
+
+    Query patching(Key key, byte[] json, WriteOptions options) {
+        WriteOptions typed = options.contentType().isEmpty() ? options.withContentType(MERGE_PATCH) : options;
+        return write(HttpMethod.PATCH, key, typed, json);
     }
 
     Query deletion(Key key) {

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Options of a put or delete.
+ * Options of a put, patch or delete.
  *
  * @param context the versions to replace; without a context the write replaces all versions
- * @param contentType media type of the value; empty means {@code application/octet-stream}
+ * @param contentType media type of the value; empty means {@code application/octet-stream}, and for a patch {@code
+ *     application/merge-patch+json}
  * @param ifMatch write only if the key has this ETag
  * @param ifAbsent write only if the key has no value
  * @param writeId idempotency key for retries by the caller; by default the client generates one
- * @param ttl after which the value of a put is deleted: a second to ten years
+ * @param ttl after which the value of a put, or each field that a patch sets, is deleted: a second to ten years
  */
 public record WriteOptions(
         Optional<Context> context,

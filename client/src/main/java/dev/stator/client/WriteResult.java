@@ -2,7 +2,7 @@ package dev.stator.client;
 
 import java.util.Optional;
 
-/** The result of a put or delete. Only {@link Unknown} leaves open whether the write was applied. */
+/** The result of a put, patch or delete. Only {@link Unknown} leaves open whether the write was applied. */
 public sealed interface WriteResult {
 
     /**
@@ -22,8 +22,9 @@ public sealed interface WriteResult {
     record ConditionFalse(String reason) implements WriteResult {}
 
     /**
-     * The request is invalid: too large, with a foreign context, or with too many siblings. Or a gateway does not allow
-     * it (401, 403). It was not applied, and a retry fails too.
+     * The request is invalid: too large, with a foreign context, or with too many siblings. Or the key or the store
+     * takes no patch (405, 409), or a gateway does not allow the request (401, 403). It was not applied, and a retry
+     * fails too.
      */
     record Refused(int status, String reason) implements WriteResult {}
 

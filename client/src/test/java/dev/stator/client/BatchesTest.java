@@ -46,7 +46,8 @@ class BatchesTest {
     @Test
     void resultsAreThoseOfSingleRequests() throws Exception {
         String version = "{'version':'v','contentType':'text/plain','lastModified':'2026-01-01T00:00:00.500Z',"
-                + "'expires':'2026-01-02T00:00:00.500Z','value':'bWlsaw=='}";
+                + "'expires':'2026-01-02T00:00:00.500Z','fields':true,'fieldExpires':{'value':'2026-01-02T00:00:00Z'},"
+                + "'value':'bWlsaw=='}";
         Map<String, String> results = Map.of(
                 "k0", "{'status':200,'context':'c0','etag':'e','versions':[" + version + "]}",
                 "k1", "{'status':300,'context':'c1','versions':[" + version + "," + version + "]}",
@@ -85,6 +86,7 @@ class BatchesTest {
         BatchingClient client = client(node).batching();
 
         client.put(Key.of("a"), MILK, options).get();
+        client.patch(Key.of("a"), MILK, options).get();
         client.delete(Key.of("a"), options).get();
 
         String shared = "'keyBase64':'YQ==','writeId':'w','context':'seen','ifNoneMatch':'*'";
@@ -92,7 +94,28 @@ class BatchesTest {
                 .containsExactly(
                         json("{'op':'put','value':'bWlsaw==','contentType':'text/plain','ttl':'9000ms'," + shared
                                 + "}"),
+                        json("{'op':'patch','value':'bWlsaw==','contentType':'text/plain','ttl':'9000ms'," + shared
+                                + "}"),
                         json("{'op':'delete','retry':true," + shared + "}"));
+    }
+
+    @Test
+    void olderNodeRefusesOnlyThePatchOfABatch() throws Exception {
+        String notAllowed = "{'detail':'PATCH is not allowed on this path','outcome':'not-applied'}";
+        Map<String, FakeNode.Script> byMethod = Map.of(
+                "POST", FakeNode.status(400),
+                "PATCH", FakeNode.problem(405, notAllowed.replace('\'', '"')));
+        FakeNode node = node((exchange, asked) ->
+                byMethod.getOrDefault(asked.method(), FakeNode.status(204)).answer(exchange, asked));
+        BatchingClient client = client(node).batching();
+
+        CompletableFuture<WriteResult> patched = client.patch(Key.of("a"), "{}".getBytes(UTF_8));
+        CompletableFuture<WriteResult> put = client.put(Key.of("b"), MILK, WriteOptions.PLAIN);
+
+        assertThat(put.get()).isInstanceOf(WriteResult.Written.class);
+        assertThat(patched.get())
+                .isInstanceOfSatisfying(WriteResult.Refused.class, refused -> assertThat(refused.reason())
+                        .contains("upgrade the store"));
     }
 
     @Test

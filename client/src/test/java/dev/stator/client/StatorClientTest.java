@@ -121,6 +121,33 @@ class StatorClientTest {
     }
 
     @Test
+    void patchIsRepeatedWithItsBodyAndWriteId() throws Exception {
+        FakeNode node = node(FakeNode.inTurn(FakeNode.breaksOff(), FakeNode.status(204)));
+
+        WriteResult result = client(node).patch(KEY, "{\"thé\":2}", WriteOptions.PLAIN.withTtl(Duration.ofHours(1)));
+
+        assertThat(result).isInstanceOf(WriteResult.Written.class);
+        assertThat(node.asked()).hasSize(2).allSatisfy(asked -> {
+            assertThat(asked.method()).isEqualTo("PATCH");
+            assertThat(asked.body()).isEqualTo("{\"thé\":2}");
+            assertThat(asked.headers())
+                    .containsEntry("content-type", "application/merge-patch+json")
+                    .containsEntry("stator-ttl", "3600000ms")
+                    .containsEntry(
+                            "stator-write-id", node.asked().get(0).headers().get("stator-write-id"));
+        });
+    }
+
+    @Test
+    void patchOfAPlainValueOrOfTooManyFieldsIsRefused() throws Exception {
+        for (int status : List.of(409, 413)) {
+            FakeNode node = node(FakeNode.problem(status, "{\"detail\":\"why\",\"outcome\":\"not-applied\"}"));
+
+            assertThat(client(node).patch(KEY, "{}")).isEqualTo(new WriteResult.Refused(status, "why"));
+        }
+    }
+
+    @Test
     void anEmptyValueIsAValue() throws Exception {
         FakeNode node = node(FakeNode.status(204));
 
