@@ -20,6 +20,7 @@ import dev.stator.cli.command.cluster.UpCommand;
 import dev.stator.cli.command.key.DeleteCommand;
 import dev.stator.cli.command.key.GetCommand;
 import dev.stator.cli.command.key.KeysCommand;
+import dev.stator.cli.command.key.PatchCommand;
 import dev.stator.cli.command.key.PutCommand;
 import dev.stator.cli.command.key.RingCommand;
 import dev.stator.cli.command.sizing.BenchCommand;
@@ -66,8 +67,8 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
 
     /** In the order of the help. */
     private static final List<String> COMMANDS =
-            List.of(("up down stop start status env ring get put delete keys import export backup restore plan bench"
-                            + " apply completion help supervise")
+            List.of(("up down stop start status env ring get put patch delete keys import export backup restore plan"
+                            + " bench apply completion help supervise")
                     .split(" "));
 
     private final Terminal terminal;
@@ -163,6 +164,7 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
             case "ring" -> new RingCommand();
             case "get" -> new GetCommand();
             case "put" -> new PutCommand();
+            case "patch" -> new PatchCommand();
             case "delete" -> new DeleteCommand();
             case "keys" -> new KeysCommand();
             case "import" -> new ImportCommand();

@@ -23,6 +23,7 @@ class CompletionCommandTest {
                 .contains("stop", "start", "status")
                 .doesNotContain("supervise", "get");
         assertThat(completed("stator", "put", "--con")).contains("--context", "--content-type");
+        assertThat(completed("stator", "pa")).contains("patch");
     }
 
     /** Returns what bash offers for the last word. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the output and the exit codes of get, put and delete. */
+/** Tests the output and the exit codes of get, put, patch and delete. */
 class KeyCommandsTest {
     private static final String JSON = "application/json";
     private static final String PROBLEM = "application/problem+json";
@@ -95,6 +95,49 @@ class KeyCommandsTest {
         assertThat(store.asked())
                 .extracting(FakeStore.Asked::path)
                 .containsOnly("/v1/ring/locate/" + key.replace("=", "%3D"));
+    }
+
+    @Test
+    void patchTakesItsObjectFromAWordAFileOrStandardInput() throws Exception {
+        String json = "{\"tea\":2}";
+        Path file = Files.writeString(directory.resolve("changes.json"), json);
+
+        Called.with(store.called("patch", "cart", json)).prints("");
+        Called.with(store.called("patch", "cart", "-f", file.toString())).prints("");
+        Called.withInput(json, store.called("patch", "cart", "-", "--ttl", "1h"))
+                .prints("");
+
+        assertThat(store.asked())
+                .hasSize(3)
+                .containsOnly(new FakeStore.Asked("PATCH", "/v1/keys/cart", "", "application/merge-patch+json", json));
+        assertThat(store.ttl()).isEqualTo("3600000ms");
+    }
+
+    @Test
+    void misusedPatchSendsNothing() {
+        Called.with(store.called("patch", "cart")).isError(Main.MISUSED).says("give one of JSON, -f FILE");
+        Called.with(store.called("patch", "cart", "{\"a\":", "1}"))
+                .isError(Main.MISUSED)
+                .says("needs quotes");
+        Called.with(store.called("patch", "cart", "{}", "--ttl", "0s"))
+                .isError(Main.MISUSED)
+                .says("--ttl");
+        Called.with(store.called("patch", "cart", "{}", "--context", "c"))
+                .isError(Main.MISUSED)
+                .says("no option");
+
+        assertThat(store.asked()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "409, the key has a plain value, not written: the key has a plain value",
+        "405, PATCH is not allowed on this path, upgrade the store"
+    })
+    void refusedPatchSaysWhy(int status, String detail, String said) {
+        store.answers(status, PROBLEM, "{\"detail\":\"" + detail + "\"}");
+
+        Called.with(store.called("patch", "cart", "{}")).isError(Main.FAILED).says(said);
     }
 
     @Test

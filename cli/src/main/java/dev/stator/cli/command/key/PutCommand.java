@@ -4,16 +4,11 @@ import dev.stator.cli.command.StoreOption;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.UnknownWord;
 import dev.stator.cli.command.UsageException;
-import dev.stator.cli.local.Failure;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.ring.Key;
-import dev.stator.ring.text.Durations;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +36,6 @@ import picocli.CommandLine.Parameters;
             "  stator put -- balance -5c    (a value that begins with - comes after --)"
         })
 public final class PutCommand extends Subcommand {
-    private static final Duration TTL_MIN = Duration.ofSeconds(1);
-    private static final Duration TTL_MAX = Duration.ofDays(3_650);
-
     @Parameters(index = "0", paramLabel = "KEY", description = "The key, 1 to 1024 bytes.")
     private String key = "";
 
@@ -90,10 +82,7 @@ public final class PutCommand extends Subcommand {
         if (!more.isEmpty()) {
             throw new UsageException(UnknownWord.unexpected(more.get(0)));
         }
-        if (value != null) {
-            Keys.requireReadable("VALUE (-f FILE and - take any bytes)", value);
-        }
-        byte[] bytes = bytes();
+        byte[] bytes = new ValueArgument("VALUE", value, file).bytes(terminal());
         try (StatorClient client = store.client()) {
             return options.report(client.blocking().put(wanted, bytes, how));
         }
@@ -131,36 +120,9 @@ public final class PutCommand extends Subcommand {
     private WriteOptions how() throws UsageException {
         try {
             WriteOptions how = options.asked().withContentType(contentType);
-            return ttl == null ? how : how.withTtl(lifetime(ttl));
+            return ttl == null ? how : how.withTtl(WriteOption.lifetime(ttl));
         } catch (IllegalArgumentException e) {
             throw UsageException.because(e);
         }
-    }
-
-    private static Duration lifetime(String text) throws UsageException {
-        Duration lifetime = Durations.parse(text)
-                .orElseThrow(() -> new UsageException("--ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'"));
-        if (lifetime.compareTo(TTL_MIN) < 0 || lifetime.compareTo(TTL_MAX) > 0) {
-            throw new UsageException("--ttl must be from 1s to 3650d (ten years), not '" + text + "'");
-        }
-        return lifetime;
-    }
-
-    private byte[] bytes() throws Failure, UsageException {
-        if ((value == null) == (file == null)) {
-            throw new UsageException("give one of VALUE, -f FILE, and - for standard input");
-        }
-        try {
-            if (isFromInput()) {
-                return terminal().in().readAllBytes();
-            }
-            return file == null ? String.valueOf(value).getBytes(StandardCharsets.UTF_8) : Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw Failure.of("cannot read " + (isFromInput() ? "standard input" : file), e);
-        }
-    }
-
-    private boolean isFromInput() {
-        return "-".equals(value) || file != null && file.toString().equals("-");
     }
 }

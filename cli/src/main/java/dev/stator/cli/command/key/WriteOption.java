@@ -7,12 +7,17 @@ import dev.stator.client.Context;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.Durations;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that put and delete share. */
+/** The options that put, patch and delete share. */
 final class WriteOption {
+    private static final Duration TTL_MIN = Duration.ofSeconds(1);
+    private static final Duration TTL_MAX = Duration.ofDays(3_650);
+
     /**
      * The id of this write, if the launcher has sent it and got no clear answer. A write with the same id takes effect
      * once.
@@ -32,6 +37,16 @@ final class WriteOption {
         } catch (IllegalArgumentException e) {
             throw UsageException.because(e);
         }
+    }
+
+    /** Reads the argument of {@code --ttl}. */
+    static Duration lifetime(String text) throws UsageException {
+        Duration lifetime = Durations.parse(text)
+                .orElseThrow(() -> new UsageException("--ttl must be like 90s, 15m, 12h or 30d, not '" + text + "'"));
+        if (lifetime.compareTo(TTL_MIN) < 0 || lifetime.compareTo(TTL_MAX) > 0) {
+            throw new UsageException("--ttl must be from 1s to 3650d (ten years), not '" + text + "'");
+        }
+        return lifetime;
     }
 
     /** Returns whether there is a context: it is valid for its key only. */
