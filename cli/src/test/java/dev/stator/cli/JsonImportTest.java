@@ -1,5 +1,6 @@
 package dev.stator.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +53,67 @@ class JsonImportTest {
         imported(file).prints("2 keys written\n");
 
         assertThat(keys.values()).isEqualTo(Map.of("port", "8080", "none", ""));
+    }
+
+    @Test
+    void objectIsWrittenByOnePatchInWhichNoFieldOutlivesIt() {
+        List<String> patches = new CopyOnWriteArrayList<>();
+        store.servedBy(exchange -> {
+            if (exchange.getRequestMethod().equals("PATCH")) {
+                patches.add(exchange.getRequestHeaders().getFirst("Content-Type") + " "
+                        + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
+                exchange.getResponseHeaders().set("Stator-Context", "1");
+                exchange.sendResponseHeaders(204, -1);
+                exchange.close();
+            } else {
+                keys.handle(exchange);
+            }
+        });
+        Instant end = Instant.now().plusSeconds(9_900);
+
+        imported("{'key':'a','value':'{\\'tea\\': 2.50,\\'jam\\':1}','fields':true,'expires':'" + end
+                        + "','fieldExpires':{'tea':'2020-01-01T01:00:00+01:00'}}")
+                .prints("1 key written\n");
+
+        assertThat(patches)
+                .containsExactly("application/vnd.stator.fields+json {'value':{'tea': 2.50,'jam':1},"
+                        + "'fieldExpires':{'jam':'" + end + "','tea':'2020-01-01T00:00:00Z'}}");
+    }
+
+    @Test
+    void storeWithLastWriteWinsGetsAnObjectAsAPlainValueWithoutItsExpiredFields() {
+        keys.hasConflictResolution("LastWriteWins");
+        String file = "{'key':'a','value':'{\\'tea\\':2,\\'jam\\':[1.10]}','fields':true,"
+                + "'fieldExpires':{'tea':'2020-01-01T00:00:00Z'}}";
+
+        imported(file).prints("1 key written\n");
+        imported(file).prints("0 keys written, 1 unchanged\n");
+
+        assertThat(keys.values()).isEqualTo(Map.of("a", "{\"jam\":[1.10]}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'value':'[]','fields':true | must be one JSON object",
+                "'value':'','fields':true | must be one JSON object",
+                "'value':'{\\'a\\':[1','fields':true | must be one JSON object",
+                "'value':'{},\\'fieldExpires\\':{}','fields':true | must be one JSON object",
+                "'value':'{} {}','fields':true | more follows it",
+                "'value':'{}','fields':true,'contentType':'text/plain' | must be application/json",
+                "'value':'{}','fields':true,'fieldExpires':5 | 'fieldExpires' must be an object",
+                "'value':'{}','fields':true,'fieldExpires':{'a':'soon'} | 'fieldExpires.a' must be a time",
+                "'value':'{}','fieldExpires':{'a':'2030-01-01T00:00:00Z'} | 'fieldExpires' needs",
+                "'value':'{}','fields':true | upgrade the store"
+            })
+    void objectThatCannotBeWrittenIsNamedAndOtherKeysAreWritten(String fields, String reason) {
+        Called called = imported("{'key':'a'," + fields + "}\n{'key':'b','value':'milk'}");
+
+        assertThat(called.exit()).isEqualTo(Main.FAILED);
+        called.says("line 1", reason);
+        assertThat(keys.values()).isEqualTo(Map.of("b", "milk"));
     }
 
     @Test

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /**
  * Keeps keys in memory behind the parts of the HTTP API that bulk commands use. A context is the number of the last
  * write that it covers, and that of a put also has the number of that put. A page has two keys, and the store has four
- * partitions. Its lists are those of release 1600f8cd, unless it {@link #listsSums}.
+ * partitions. Its lists are those of release 1600f8cd, unless it {@link #listsSums}. It refuses patches as that
+ * release does.
  */
 final class MemoryKeys implements HttpHandler {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -198,6 +199,7 @@ final class MemoryKeys implements HttpHandler {
             String key = URLDecoder.decode(path.substring("/v1/keys/".length()), StandardCharsets.UTF_8);
             switch (exchange.getRequestMethod()) {
                 case "GET" -> get(exchange, keys.getOrDefault(key, List.of()));
+                case "PATCH" -> problem(exchange, 405, "{\"detail\":\"PATCH is not allowed on this path\"}");
                 case "PUT" -> put(exchange, key, body);
                 default -> {
                     keys.put(key, new ArrayList<>());

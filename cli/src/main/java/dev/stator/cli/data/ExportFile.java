@@ -11,7 +11,9 @@ import java.io.InputStream;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -111,6 +113,8 @@ public final class ExportFile implements Closeable {
         String contentType = "";
         Optional<Instant> modified = Optional.empty();
         Optional<Instant> expires = Optional.empty();
+        boolean hasFields = false;
+        Map<String, Instant> fieldExpires = Map.of();
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             json.nextToken();
             switch (field) {
@@ -118,13 +122,25 @@ public final class ExportFile implements Closeable {
                 case "contentType" -> contentType = json.getText();
                 case "lastModified" -> modified = Optional.of(Instant.parse(json.getText()));
                 case "expires" -> expires = Optional.of(Instant.parse(json.getText()));
+                case "fields" -> hasFields = json.getBooleanValue();
+                case "fieldExpires" -> fieldExpires = times();
                 default -> json.skipChildren();
             }
         }
         if (value == null) {
             throw new IllegalArgumentException("a version has no value");
         }
-        return new Version(value, contentType, modified, expires);
+        Version version = new Version(value, contentType, modified, expires);
+        return hasFields ? version.asFields(fieldExpires) : version;
+    }
+
+    private Map<String, Instant> times() throws IOException {
+        Map<String, Instant> times = new HashMap<>();
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            json.nextToken();
+            times.put(name, Instant.parse(json.getText()));
+        }
+        return times;
     }
 
     @Override

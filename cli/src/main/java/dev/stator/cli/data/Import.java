@@ -37,7 +37,8 @@ public final class Import {
 
     /**
      * @param replaces whether values of the file replace newer ones of the store
-     * @param keepsSiblings whether the store does; it is asked for each key with several versions, and may block
+     * @param keepsSiblings whether the store does; it is asked for each key with several versions or with fields, and
+     *     may block
      * @param progress gets a line to show, now and then
      */
     public Import(StatorClient client, boolean replaces, BooleanSupplier keepsSiblings, Consumer<String> progress) {
@@ -127,8 +128,9 @@ public final class Import {
     private Batch.Work work(StatorClient client, Supplier<String> place, Line.Entry entry) {
         BatchingClient batches = client.batching();
         long bytes = entry.bytes();
-        KeyImport key =
-                new KeyImport(batches, entry, replaces, entry.versions().size() == 1 || keepsSiblings.getAsBoolean());
+        boolean suitsAnyStore =
+                entry.versions().size() == 1 && entry.versions().get(0).fields().isEmpty();
+        KeyImport key = new KeyImport(batches, entry, replaces, suitsAnyStore || keepsSiblings.getAsBoolean());
         return new Batch.Work(
                 place, bytes, () -> (bytes > BATCHED_BYTES_MAX ? client.get(entry.key()) : batches.get(entry.key()))
                         .thenCompose(key::after));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -81,7 +82,7 @@ final class JsonEntries {
         for (JsonNode object : list) {
             JsonFields fields = new JsonFields(object);
             fields.skip("size", "version");
-            versions.add(version(value(fields, true), fields, shared));
+            versions.add(withFields(version(value(fields, true), fields, shared), fields));
             fields.rest().forEach(name -> warnings.ignoredField("versions[]." + name));
         }
         return versions;
@@ -93,7 +94,7 @@ final class JsonEntries {
                 warnings.ignoredField(name);
             }
         }
-        return new Line.Entry(number, key, List.of(version(value, fields, defaults)));
+        return new Line.Entry(number, key, List.of(withFields(version(value, fields, defaults), fields)));
     }
 
     /** @param isBase64 holds unless the object has the field {@code base64} */
@@ -120,6 +121,16 @@ final class JsonEntries {
     private static byte[] consulApiValue(JsonFields fields) {
         fields.skip("CreateIndex", "ModifyIndex", "LockIndex");
         return fields.has("Value") ? fields.bytes("Value") : new byte[0];
+    }
+
+    private static Version withFields(Version version, JsonFields entry) {
+        Map<String, Instant> fieldExpires = entry.times("fieldExpires");
+        if (entry.flag("fields").orElse(false)) {
+            return version.asFields(fieldExpires);
+        } else if (!fieldExpires.isEmpty()) {
+            throw new IllegalArgumentException("'fieldExpires' needs \"fields\":true");
+        }
+        return version;
     }
 
     /** @param others has what the fields do not say */

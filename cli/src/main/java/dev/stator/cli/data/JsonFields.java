@@ -96,8 +96,26 @@ final class JsonFields {
     }
 
     Optional<Instant> time(String name) {
-        return take(name).map(value -> Times.parse(value.asText())
-                .orElseThrow(() -> wrong(name, "a time with its zone, like 2026-01-01T00:00:00Z", value)));
+        return take(name).map(value -> time(name, value));
+    }
+
+    /** Takes an object of times. */
+    Map<String, Instant> times(String name) {
+        Map<String, Instant> times = new LinkedHashMap<>();
+        take(name).ifPresent(object -> {
+            if (!object.isObject()) {
+                throw wrong(name, "an object with a time for each name", object);
+            }
+            for (Map.Entry<String, JsonNode> field : object.properties()) {
+                times.put(field.getKey(), time(name + "." + field.getKey(), field.getValue()));
+            }
+        });
+        return times;
+    }
+
+    private static Instant time(String name, JsonNode value) {
+        return Times.parse(value.asText())
+                .orElseThrow(() -> wrong(name, "a time with its zone, like 2026-01-01T00:00:00Z", value));
     }
 
     private static IllegalArgumentException wrong(String name, String wanted, JsonNode value) {

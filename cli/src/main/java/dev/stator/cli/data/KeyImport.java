@@ -32,6 +32,9 @@ import org.apache.commons.codec.digest.DigestUtils;
  *   <li>It puts the newest version in place of the marked one.
  * </ol>
  *
+ * <p>An object that takes patches is written by one patch, which replaces what its context covers as a put does. The
+ * object counts as the oldest sibling here, since it may be too large for the put with the mark.
+ *
  * <p>A write id is a hash of context and version. So a put that is repeated, in this run or in the next one after an
  * interruption, is the same write; after a delete it is a new one.
  */
@@ -48,7 +51,7 @@ final class KeyImport {
     /** Those that are written: equal siblings become one version. */
     private final List<Version> versions = new ArrayList<>(1);
 
-    /** @param keepsSiblings false if the store keeps only the newest version */
+    /** @param keepsSiblings false if the store keeps only the newest version, and so takes no patches */
     KeyImport(BatchingClient client, Line.Entry entry, boolean replaces, boolean keepsSiblings) {
         this.client = client;
         this.key = entry.key();
@@ -57,7 +60,7 @@ final class KeyImport {
         sorted.sort(Comparator.comparing(version -> version.modified().orElse(Instant.EPOCH)));
         for (int i = sorted.size() - 1; i >= 0 && (keepsSiblings || live.isEmpty()); i--) {
             if (!sorted.get(i).isExpired(Instant.now())) {
-                live.add(sorted.get(i));
+                live.add(keepsSiblings ? sorted.get(i) : sorted.get(i).asPlain(Instant.now()));
             }
         }
     }
@@ -68,16 +71,18 @@ final class KeyImport {
             ReadResult.Failed failed = (ReadResult.Failed) read;
             return CompletableFuture.completedFuture(KeyResult.ofFailure(failed.status(), failed.reason()));
         }
+        Instant now = Instant.now();
         KeyResult.Done step =
-                live.isEmpty() ? KeyResult.Done.EXPIRED : stored.get().importing(live, replaces);
+                live.isEmpty() ? KeyResult.Done.EXPIRED : stored.get().importing(live, replaces, now);
         if (step != KeyResult.Done.WRITTEN) {
             return CompletableFuture.completedFuture(step);
         }
         for (Version version : live) {
-            if (versions.stream().noneMatch(version::isSame)) {
+            if (versions.stream().noneMatch(other -> version.isSame(other, now))) {
                 versions.add(version);
             }
         }
+        versions.sort(Comparator.comparing(version -> version.fields().isPresent()));
         Context seen = stored.get().context();
         if (versions.size() == 1) {
             return putFrom(1, seen, seen);
@@ -98,41 +103,45 @@ final class KeyImport {
         if (version.isExpired(Instant.now())) { // while other keys or versions were written
             return next.apply(seen);
         }
+        byte[] body =
+                version.fields().map(fields -> fields.patch(version.value())).orElse(version.value());
         WriteOptions options;
         try {
-            options = options(seen, version);
+            options = options(seen, version, body);
         } catch (IllegalArgumentException e) { // a content type that is no header, or an end too far away
             return CompletableFuture.completedFuture(new KeyResult.Refused(String.valueOf(e.getMessage())));
         }
-        return client.put(key, version.value(), options)
-                .thenCompose(result -> result instanceof WriteResult.Written written
-                        ? next.apply(written.context().orElse(seen))
-                        : CompletableFuture.completedFuture(KeyResult.of(result, KeyResult.Done.WRITTEN)));
+        CompletableFuture<WriteResult> write =
+                version.fields().isPresent() ? client.patch(key, body, options) : client.put(key, body, options);
+        return write.thenCompose(result -> result instanceof WriteResult.Written written
+                ? next.apply(written.context().orElse(seen))
+                : CompletableFuture.completedFuture(KeyResult.of(result, KeyResult.Done.WRITTEN)));
     }
 
-    private static WriteOptions options(Context seenBefore, Version version) {
+    private static WriteOptions options(Context seenBefore, Version version, byte[] body) {
         if (version.expires().isPresent() && !version.isExpired(Instant.now().plus(TTL_MAX))) {
             throw new IllegalArgumentException(
                     "it expires at " + version.expires().get() + ", in more than " + TTL_MAX.toDays()
                             + " days; leave the time out to keep the value for ever");
         }
+        String type = version.fields().isPresent() ? ObjectFields.PATCH_TYPE : version.contentType();
         WriteOptions options = WriteOptions.PLAIN
                 .withContext(seenBefore)
-                .withContentType(version.contentType())
-                .withWriteId(writeId(seenBefore, version));
+                .withContentType(type)
+                .withWriteId(writeId(seenBefore, version.expires(), type, body));
         return version.expires()
                 .map(end -> options.withTtl(Duration.between(Instant.now(), end)))
                 .orElse(options);
     }
 
-    private static String writeId(Context context, Version version) {
+    private static String writeId(Context context, Optional<Instant> expires, String type, byte[] body) {
         MessageDigest sha = DigestUtils.getSha256Digest();
         byte[] token = context.token().getBytes(StandardCharsets.UTF_8);
         sha.update(ByteBuffer.allocate(4).putInt(token.length).flip());
         sha.update(token);
-        sha.update(version.expires().map(Instant::toString).orElse("").getBytes(StandardCharsets.UTF_8));
-        sha.update(("\n" + version.contentType() + "\n").getBytes(StandardCharsets.UTF_8));
-        sha.update(version.value());
+        sha.update(expires.map(Instant::toString).orElse("").getBytes(StandardCharsets.UTF_8));
+        sha.update(("\n" + type + "\n").getBytes(StandardCharsets.UTF_8));
+        sha.update(body);
         return "import-" + HexFormat.of().formatHex(sha.digest(), 0, 16);
     }
 }

@@ -26,7 +26,8 @@ sealed interface KeyResult {
         if (result instanceof WriteResult.Written) {
             return done;
         } else if (result instanceof WriteResult.Refused refused) {
-            return ofFailure(refused.status(), refused.reason());
+            boolean takesNoPatch = refused.status() == 405 || refused.status() == 409;
+            return takesNoPatch ? new Refused(refused.reason()) : ofFailure(refused.status(), refused.reason());
         } else if (result instanceof WriteResult.ConditionFalse condition) {
             return new Refused(condition.reason());
         } else if (result instanceof WriteResult.NotApplied not) {

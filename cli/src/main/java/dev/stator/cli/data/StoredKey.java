@@ -48,28 +48,28 @@ record StoredKey(List<Version> versions, Context context) {
      *
      * @param replaces whether the file's versions replace newer ones
      */
-    KeyResult.Done importing(List<Version> file, boolean replaces) {
-        boolean hasAll = isWithin(file, versions);
-        boolean hasNoMore = isWithin(versions, file) && versions.size() <= file.size(); // siblings may be equal
+    KeyResult.Done importing(List<Version> file, boolean replaces, Instant now) {
+        boolean hasAll = isWithin(file, versions, now);
+        boolean hasNoMore = isWithin(versions, file, now) && versions.size() <= file.size(); // siblings may be equal
         if (hasAll && (hasNoMore || !replaces)) {
             return KeyResult.Done.SAME;
         }
         boolean isNewer = newest(file).getEpochSecond() > newest(versions).getEpochSecond();
-        return versions.isEmpty() || replaces || isNewer || isInterruptedImportOf(file)
+        return versions.isEmpty() || replaces || isNewer || isInterruptedImportOf(file, now)
                 ? KeyResult.Done.WRITTEN
                 : KeyResult.Done.KEPT;
     }
 
-    private boolean isInterruptedImportOf(List<Version> file) {
+    private boolean isInterruptedImportOf(List<Version> file, Instant now) {
         List<Version> marked = file.stream().map(Version::markedIncomplete).toList();
         List<Version> unmarked = versions.stream()
-                .filter(version -> marked.stream().noneMatch(version::isSame))
+                .filter(version -> marked.stream().noneMatch(other -> version.isSame(other, now)))
                 .toList();
-        return unmarked.size() < versions.size() && isWithin(unmarked, file);
+        return unmarked.size() < versions.size() && isWithin(unmarked, file, now);
     }
 
-    private static boolean isWithin(List<Version> some, List<Version> all) {
-        return some.stream().allMatch(one -> all.stream().anyMatch(one::isSame));
+    private static boolean isWithin(List<Version> some, List<Version> all, Instant now) {
+        return some.stream().allMatch(one -> all.stream().anyMatch(other -> one.isSame(other, now)));
     }
 
     private static Instant newest(List<Version> versions) {

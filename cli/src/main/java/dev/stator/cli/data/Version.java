@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,10 +14,18 @@ import java.util.Optional;
  * @param contentType never empty
  * @param modified when it was written
  * @param expires when it counts as deleted
+ * @param fields present if a file says that the value is an object that takes patches; a get does not say so
  */
-record Version(byte[] value, String contentType, Optional<Instant> modified, Optional<Instant> expires) {
+record Version(
+        byte[] value,
+        String contentType,
+        Optional<Instant> modified,
+        Optional<Instant> expires,
+        Optional<ObjectFields> fields) {
     /** The type that a store gives to values without one. */
     static final String BYTES = "application/octet-stream";
+
+    private static final String JSON = "application/json";
 
     /** Nodes know this parameter too: docs/IMPORT.md. */
     private static final String INCOMPLETE = ";stator-import=incomplete";
@@ -33,6 +42,10 @@ record Version(byte[] value, String contentType, Optional<Instant> modified, Opt
         contentType = contentType.isEmpty() ? BYTES : contentType;
     }
 
+    Version(byte[] value, String contentType, Optional<Instant> modified, Optional<Instant> expires) {
+        this(value, contentType, modified, expires, Optional.empty());
+    }
+
     /** Returns the bytes of a text in UTF-8. Half of a surrogate pair has no form there, and is refused. */
     static byte[] utf8(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -47,19 +60,41 @@ record Version(byte[] value, String contentType, Optional<Instant> modified, Opt
         return expires.isPresent() && !expires.get().isAfter(now.plus(LIFETIME_MIN));
     }
 
-    /** Returns the version that stands for this one until all of its siblings are written. */
+    /**
+     * Returns this value as an object that takes patches.
+     *
+     * @throws IllegalArgumentException if the value is not one JSON object, or has another type
+     */
+    Version asFields(Map<String, Instant> fieldExpires) {
+        if (!contentType.equals(BYTES) && !contentType.equals(JSON)) {
+            throw new IllegalArgumentException("with 'fields', 'contentType' must be " + JSON + " or absent");
+        }
+        return new Version(value, JSON, modified, expires, Optional.of(ObjectFields.of(value, fieldExpires, expires)));
+    }
+
+    /** Returns the plain value that stands for this one in a store without patches. */
+    Version asPlain(Instant now) {
+        byte[] left = fields.map(object -> object.withoutExpired(value, now)).orElse(value);
+        return new Version(left, contentType, modified, expires);
+    }
+
+    /** Returns the plain value that stands for this one until all of its siblings are written. */
     Version markedIncomplete() {
         String type = contentType.length() > MARKED_TYPE_CHARS_MAX ? BYTES : contentType;
         return new Version(value, type + INCOMPLETE, modified, expires);
     }
 
     /** Returns whether both are the same to a reader, whenever they were written. */
-    boolean isSame(Version other) {
+    boolean isSame(Version other, Instant now) {
         return contentType.equals(other.contentType)
-                && Arrays.equals(value, other.value)
+                && (Arrays.equals(value, other.value) || isShownAs(other, now) || other.isShownAs(this, now))
                 && expires.isPresent() == other.expires.isPresent()
                 && expires.map(end -> Duration.between(end, other.expires.get()).abs())
                         .filter(apart -> apart.compareTo(CLOCKS_APART) > 0)
                         .isEmpty();
+    }
+
+    private boolean isShownAs(Version stored, Instant now) {
+        return fields.isPresent() && fields.get().isShownAs(value, stored.value, now.plus(LIFETIME_MIN));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.client.Context;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +37,32 @@ class StoredKeyTest {
             String file, String store, KeyResult.Done plain, KeyResult.Done replacing) {
         StoredKey stored = new StoredKey(versions(store), new Context("seen"));
 
-        assertThat(stored.importing(versions(file), false)).isEqualTo(plain);
-        assertThat(stored.importing(versions(file), true)).isEqualTo(replacing);
+        assertThat(stored.importing(versions(file), false, Instant.EPOCH)).isEqualTo(plain);
+        assertThat(stored.importing(versions(file), true, Instant.EPOCH)).isEqualTo(replacing);
+    }
+
+    /** The field tea of the file has expired. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{\"jam\":[0.1],\"tea\":2} | SAME",
+                "{\"jam\":[0.1]} | SAME",
+                "{\"jam\":[0.1],\"tea\":3} | WRITTEN",
+                "{\"jam\":[0.10000000000000000001]} | WRITTEN",
+                "{\"tea\":2} | WRITTEN",
+                "{\"egg\":1,\"jam\":[0.1]} | WRITTEN",
+                "no JSON | WRITTEN"
+            })
+    void objectIsUnchangedInAnotherOrderAndWithoutItsExpiredFields(String store, KeyResult.Done replacing) {
+        Version file = json("{\"tea\": 2, \"jam\": [ 0.1 ]}").asFields(Map.of("tea", Instant.EPOCH));
+        StoredKey stored = new StoredKey(List.of(json(store)), new Context("seen"));
+
+        assertThat(stored.importing(List.of(file), true, Instant.EPOCH)).isEqualTo(replacing);
+    }
+
+    private static Version json(String text) {
+        return new Version(Version.utf8(text), "application/json", Optional.empty(), Optional.empty());
     }
 
     private static List<Version> versions(String text) {
