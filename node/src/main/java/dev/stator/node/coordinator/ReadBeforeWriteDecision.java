@@ -59,6 +59,15 @@ final class ReadBeforeWriteDecision {
                 || (settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt));
     }
 
+    /** Does a delete's context cover versions of an object that its coordinator has not seen (PROTOCOL rule 39)? */
+    static boolean mayLackFieldTombstones(ClientWrite write, KeyState own) {
+        return own.hasFields()
+                && write.isDelete()
+                && write.context()
+                        .filter(seen -> !own.known().containsAll(seen.dots()))
+                        .isPresent();
+    }
+
     /**
      * A second attempt replaces only what this node knew before it asked: later, the first attempt may have been
      * acknowledged, and other writes may have followed it.

@@ -28,9 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put, patch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link
- * ForwardOperation} if
- * this node is the fallback. Replies and timers then drive it through its phases:
+ * One put, patch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation}
+ * if this node is the fallback. Replies and timers then drive it through its phases:
  *
  * <ol>
  *   <li>ASKING: with fewer than W nodes in reach the write is rejected. A write without a context, or with a condition,
@@ -84,6 +83,7 @@ final class WriteOperation {
     private @Nullable ReplicaWrites spread;
     private @Nullable Made made;
     private boolean mayBeApplied; // by this operation, or by an earlier attempt that an owner knows
+    private boolean hasAsked;
     private boolean isOwner = true;
     private boolean isLost; // the record is damaged, and no other owner can have it: the write replaces it
     private Records records;
@@ -110,6 +110,7 @@ final class WriteOperation {
             return;
         }
         isLost = false;
+        hasAsked = false;
         isOwner = route.readers().contains(context.self());
         records = isOwner ? context.records : context.hints.records();
         if (!isOwner && !(attempt.asFallback() && context.hints.hasRoom())) {
@@ -173,6 +174,7 @@ final class WriteOperation {
                     }
                 });
         stopAsking = asking::stop;
+        hasAsked = true;
         asking.start();
     }
 
@@ -234,6 +236,10 @@ final class WriteOperation {
             presence.check(again, () -> end(context.rejected(WriteOutcome.Why.LATE), null));
         } else if (write.isMergePatch() && !record.state().isWhole()) {
             takeWhole(route, isWhole);
+        } else if (!hasAsked && ReadBeforeWriteDecision.mayLackFieldTombstones(write, record.state())) {
+            phase = Phase.ASKING;
+            asked = new ReadBeforeWriteDecision(context.settings.askQuorum() - (isOwner ? 1 : 0));
+            askOthers(route);
         } else {
             KeyState own = record.state().merge(fetched);
             long wall = context.clock.wall().millis();

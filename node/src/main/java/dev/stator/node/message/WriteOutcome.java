@@ -4,8 +4,8 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.WriteIdentity;
 
 /**
- * How a write ended: done, provably not applied, or unknown (PROTOCOL §2). An unknown outcome is never reported
- * as a failure.
+ * How a write ended: done, provably not applied, or unknown (PROTOCOL §2). An unknown outcome is never reported as a
+ * failure.
  */
 public sealed interface WriteOutcome {
     /**

@@ -35,7 +35,7 @@ public final class Sibling {
 
     /**
      * @param time when a node took the write in, in milliseconds since 1970 by that node's clock. People and horizons
-     *     use it; it never decides between versions.
+     *     use it. It replaces no version, and only chooses which concurrent value of a field is shown.
      * @param storedType the content type, with a {@link TtlParameter} if the version expires
      * @param bytes the content, or null where it is left out
      */

@@ -202,8 +202,8 @@ class BatchTest extends BothVersions {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             7                                                  | ` must be an object`
-            {'key':'a'}                                        | .op must be get, put or delete
-            {'op':'list','key':'a'}                            | .op must be get, put or delete, not
+            {'key':'a'}                                        | .op must be get, put, patch or delete
+            {'op':'list','key':'a'}                            | .op must be get, put, patch or delete, not
             {'op':'get'}                                       | .key is missing
             {'op':'get','key':''}                              | .key:
             {'op':'get','key':'\\ud800'}                       | .key:

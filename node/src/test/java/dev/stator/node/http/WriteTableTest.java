@@ -153,7 +153,8 @@ class WriteTableTest extends BothVersions {
         WriteIdentity write = state.live().get(0).sibling().identity();
         servers.gateway().writes(new WriteOutcome.Written(CausalContext.of(state), write, 1, 2, 0, 2));
 
-        HttpResponse<String> answer = put("milk", "Stator-Ttl", ttl, "Content-Type", "text/plain");
+        HttpResponse<String> answer =
+                put("milk", "Stator-Ttl", ttl, "Content-Type", "text/plain", "Stator-Write-Id", "milk");
 
         assertThat(answer.statusCode()).isEqualTo(204);
         assertThat(onlyWrite().contentType()).isEqualTo(type);

@@ -55,7 +55,6 @@ class PatchStoriesTest {
     void resultIsThatOfRfc7396(String first, String second, String result) {
         a.written(patch(first));
         b.written(patch(second));
-        story.pass(10);
 
         assertThat(shown(c)).containsExactly(result);
     }
@@ -65,7 +64,6 @@ class PatchStoriesTest {
         a.written(patch("{'tea':1,'jam':1,'egg':1}"));
 
         aloneAtC(patch("{'tea':2,'milk':1,'egg':2}"));
-        story.pass(1);
         a.written(patch("{'tea':null,'jam':null,'egg':3}"));
         rejoinC();
 
@@ -90,7 +88,6 @@ class PatchStoriesTest {
         ClientWrite removal = patch("{'tea':null}");
         a.written(removal);
         for (int i = 0; i < KeyState.RECENT_MAX; i++) {
-            story.pass(1);
             b.written(patch("{'tea':" + i + ",'x':1,'y':1}"));
         }
 
@@ -125,6 +122,20 @@ class PatchStoriesTest {
         a.written(delete("checkout"));
 
         rejoinC();
+
+        assertThat(shown(c)).isEmpty();
+    }
+
+    @Test
+    void deleteWithAContextAtTheNodeWithTheFirstAttemptRemovesThatToo() {
+        ClientWrite retried = patch("{'tea':1}");
+        aloneAtC(retried);
+        a.written(retried);
+        a.written(patch("{'tea':null,'jam':1}"));
+        CausalContext seen = CausalContext.of(a.got());
+        story.loseHeldAndRelease();
+
+        c.written(delete("checkout", seen));
 
         assertThat(shown(c)).isEmpty();
     }
@@ -197,13 +208,13 @@ class PatchStoriesTest {
 
     @Test
     void eachFieldExpiresByItselfAndARemovalDoesNotProlongTheObject() {
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 2_000), "{'tea':1}"));
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 5_000), "{'jam':1,'egg':1}"));
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'tea':1}"));
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 500_000), "{'jam':1,'egg':1}"));
 
-        story.pass(3_000);
+        story.pass(300_000);
         a.written(patch("{'egg':null}"));
         List<String> between = shown(b);
-        story.pass(3_000);
+        story.pass(300_000);
 
         assertThat(between).containsExactly("{'jam':1}");
         assertThat(shown(b)).isEmpty();

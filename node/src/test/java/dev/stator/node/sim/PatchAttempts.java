@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Registers each attempt of a {@link Shopper}'s write that a coordinator decides, and which values of the fields that it
- * names it has seen replaced. Reports versions that no user wrote.
+ * Registers each attempt of a {@link Shopper}'s write that a coordinator decides, and which values of the fields that
+ * it names it has seen replaced. Reports versions that no user wrote.
  */
 final class PatchAttempts implements Checker {
     private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":(\\w+)");

@@ -5,6 +5,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.sim.PatchAttempts.Attempt;
 import dev.stator.node.sim.PatchAttempts.FieldValue;
+import dev.stator.node.version.Dot;
 import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
@@ -81,6 +82,7 @@ final class PatchPromises implements Checker {
         for (FieldValue value : dropped) {
             history.count("field tombstone dropped");
             forgotten.add(value);
+            Dot first = value.dots.keySet().iterator().next();
             value.dots.forEach((dot, other) -> {
                 boolean isHeld = cluster.owners(attempt.key()).contains(other.maker())
                         && other.maker()
@@ -89,10 +91,7 @@ final class PatchPromises implements Checker {
                                 .state()
                                 .version(dot)
                                 .isPresent();
-                boolean isEarlier = !other.state()
-                                .known()
-                                .contains(value.dots.keySet().iterator().next())
-                        || dot.equals(value.dots.keySet().iterator().next());
+                boolean isEarlier = dot.equals(first) || !other.state().known().contains(first);
                 if (isHeld
                         && isEarlier
                         && attempt.write().request().isPatch()
@@ -191,7 +190,7 @@ final class PatchPromises implements Checker {
         if (value.dots.size() == 1 || !isForgotten && isReplaced(value, known, true)) {
             history.violated(
                     "a removed or replaced field does not return",
-                    get + " shows " + value + ", which " + value.replacedBy + " replaced");
+                    value + ", which " + value.replacedBy + " replaced, is in " + get);
         } else {
             history.count("field returned from a second attempt");
         }

@@ -28,7 +28,7 @@ public final class PrometheusTelemetry implements Telemetry {
     public PrometheusTelemetry(CollectorRegistry registry) {
         io.prometheus.client.Counter requestsTotal = io.prometheus.client.Counter.build()
                 .name("stator_requests_total")
-                .help("Finished requests of clients, by operation and outcome.")
+                .help("Finished requests of clients, by operation and outcome. A patch counts as a put.")
                 .labelNames("op", "outcome")
                 .register(registry);
         Histogram requestSeconds = Histogram.build()
