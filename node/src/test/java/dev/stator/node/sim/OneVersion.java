@@ -107,7 +107,9 @@ final class OneVersion implements Checker {
                 || keyWrites.writes.stream().anyMatch(OneVersion::isForwardedTwice);
         keyWrites.pending -= operation.write() == null ? 0 : 1;
         if (operation.write() == null) {
-            if (operation.read() instanceof ReadOutcome.Answer answer && isPromised() && !keyWrites.isUnchecked) {
+            if (operation.read() instanceof ReadOutcome.Answer answer
+                    && cluster.swarm().promisesOneVersion()
+                    && !keyWrites.isUnchecked) {
                 check(operation, answer.state().values(), keyWrites.last);
             }
         } else if (operation.isRejected() && operation == keyWrites.last) {
@@ -126,15 +128,6 @@ final class OneVersion implements Checker {
             keyWrites.isPurged = true;
             keyWrites.isUnchecked |= keyWrites.pending > 0;
         }
-    }
-
-    /**
-     * Returns whether the swarm promises one version. With W=1 a node that is down may be the only one that knows an
-     * acknowledged write.
-     */
-    private boolean isPromised() {
-        boolean isOneAway = cluster.swarm().has(Faults.ROLLING_RESTARTS);
-        return cluster.swarm().isGentle && (cluster.swarm().settings.writeQuorum() > 1 || !isOneAway);
     }
 
     private void check(Operation operation, List<Version> values, @Nullable Operation last) {

@@ -54,6 +54,7 @@ final class PatchPromises implements Checker {
                 checkReplaces(attempt);
             } else {
                 checkLeaves(attempt, before);
+                noteUnlearned(attempt, before);
             }
         });
     }
@@ -102,11 +103,31 @@ final class PatchPromises implements Checker {
         }
     }
 
+    /** A delete's context covers fields and field tombstones, of which a coordinator that is cut off cannot learn. */
+    private void noteUnlearned(Attempt delete, KeyState before) {
+        DottedSet seen = delete.write().request().context().orElseThrow().dots();
+        if (before.hasFields() && cluster.swarm().promisesOneVersion()) {
+            return;
+        }
+        Set<FieldValue> renewed = tombstonesIn(delete.key(), delete.state());
+        for (Attempt other : attempts.of(delete.key())) {
+            if (seen.contains(other.dot()) && !before.known().contains(other.dot())) {
+                valuesIn(delete.key(), other.state(), Set.of(FieldRole.FIELD, FieldRole.REMOVED, FieldRole.REPLACED))
+                        .stream()
+                        .filter(value -> !renewed.contains(value))
+                        .forEach(forgotten::add);
+            }
+        }
+    }
+
     private Set<FieldValue> tombstonesIn(Key key, KeyState state) {
+        return valuesIn(key, state, Set.of(FieldRole.REMOVED, FieldRole.REPLACED));
+    }
+
+    private Set<FieldValue> valuesIn(Key key, KeyState state, Set<FieldRole> roles) {
         Set<FieldValue> values = new HashSet<>();
         for (Version version : state.live()) {
-            FieldRole role = version.sibling().role();
-            if (role == FieldRole.REMOVED || role == FieldRole.REPLACED) {
+            if (roles.contains(version.sibling().role())) {
                 values.add(attempts.valueOf(key, version));
             }
         }
@@ -124,7 +145,7 @@ final class PatchPromises implements Checker {
             boolean isKnown = value.dots.keySet().stream().anyMatch(known::contains);
             boolean isLive = value.dots.keySet().stream()
                     .anyMatch(dot -> attempt.state().version(dot).isPresent());
-            boolean mustKnow = cluster.swarm().isGentle && !history.mayBeLost(attempt.key(), 0);
+            boolean mustKnow = cluster.swarm().promisesOneVersion() && !history.mayBeLost(attempt.key(), 0);
             if (isLive || !isKnown && mustKnow) {
                 history.violated("a patch replaces the earlier values of its fields", attempt + " leaves " + value);
             }

@@ -178,7 +178,8 @@ final class SimNode {
                 },
                 outside::roundTripMillis);
         Ports first = null;
-        ByteBudget values = new SharedBudget(swarm.cacheBytes * swarm.shards);
+        long forObjects = swarm.purpose == Purpose.PATCHES ? 1 << 20 : 0; // field tombstones make records large
+        ByteBudget values = new SharedBudget(swarm.cacheBytes * swarm.shards + forObjects);
         ByteBudget siblings = new SharedBudget(swarm.cacheBytes * swarm.shards);
         ByteBudget copies = new SharedBudget(COPY_BYTES_MAX);
         BackgroundBudget background = new AdaptiveBudget(clock, swarm.shards, 50);

@@ -124,6 +124,14 @@ final class Swarm {
         return swarm;
     }
 
+    /**
+     * Returns whether a write learns of all that were acknowledged before it. With W=1 a node that is down may be the
+     * only one that knows such a write.
+     */
+    boolean promisesOneVersion() {
+        return isGentle && (settings.writeQuorum() > 1 || !has(Faults.ROLLING_RESTARTS));
+    }
+
     private Swarm(Chance chance) {
         isGentle = chance.happens(0.25);
         int[] quorum = isGentle && chance.happens(0.7) ? chance.oneOf(GENTLE_QUORUMS) : chance.oneOf(QUORUMS);
