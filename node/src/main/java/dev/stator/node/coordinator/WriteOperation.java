@@ -258,7 +258,7 @@ final class WriteOperation {
             }
         } else if (decision instanceof WriteDecision.NewFields fields) {
             if (mayMakeVersion()) {
-                write(route, record, context.versioning.change(record, fields.change()), fields.remembered(), isWhole);
+                write(route, context.versioning.change(record, fields.change()), fields.remembered(), isWhole);
             }
         } else if (decision instanceof WriteDecision.SameWrite same) {
             keep(route, record, record.state().merge(fetched), same.ack(), isWhole);
@@ -287,11 +287,10 @@ final class WriteOperation {
             end(context.indeterminate(0), null);
             return;
         }
-        write(route, record, put.get(), decided.remembered(), isWhole);
+        write(route, put.get(), decided.remembered(), isWhole);
     }
 
-    private void write(
-            Route route, StoredRecord record, KeyState.Put put, List<KnownWrite> remembered, boolean isWhole) {
+    private void write(Route route, KeyState.Put put, List<KnownWrite> remembered, boolean isWhole) {
         Dot dot = put.made().dot();
         KeyState next = put.state().remembering(remembered);
         if (!hasRoomFor(next)) {

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -101,9 +102,13 @@ final class PatchAttempts implements Checker {
 
     /** Returns the value that a field or a field tombstone stands for. */
     FieldValue valueOf(Key key, Version version) {
-        UserWrite write = writes.get(version.sibling().identity());
+        UserWrite write = writeOf(version);
         String field = version.sibling().fieldName();
         return valuesOf(key).computeIfAbsent(field + "=" + write.number(), any -> new FieldValue(write, field));
+    }
+
+    private UserWrite writeOf(Version version) {
+        return Objects.requireNonNull(writes.get(version.sibling().identity()));
     }
 
     @Override
@@ -127,7 +132,7 @@ final class PatchAttempts implements Checker {
             history.violated("each version has a write", node + " has " + made + "; key=" + key);
             return;
         }
-        UserWrite write = writes.get(made.get(0).sibling().identity());
+        UserWrite write = writeOf(made.get(0));
         Attempt attempt = new Attempt(write, key, made.get(0).dot(), node, after.state());
         for (FieldValue value : valuesOf(key).values()) {
             if (value.write != write && attempt.names(value.field) && isReplacedIn(after.state(), value)) {

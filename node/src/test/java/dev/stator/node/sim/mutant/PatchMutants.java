@@ -9,12 +9,14 @@ final class PatchMutants {
     static final List<Mutant> ALL = List.of(
             breaking("rule 37: a patch merges what the asked owners know", "patch starts from the own record")
                     .among("PATCHES")
+                    .foundBy(28)
                     .in(
                             "coordinator/WriteDecision",
                             "new FieldChange.Knowledge(all,",
                             "new FieldChange.Knowledge(own,"),
             breaking("rule 37: a patch replaces only the fields that it names", "patch replaces its whole predecessor")
                     .among("PATCHES")
+                    .foundBy(16)
                     .in(
                             "version/FieldChange",
                             "new FieldChange(knowledge.state().without(replaced), CausalContext.EMPTY, added);",
@@ -22,9 +24,11 @@ final class PatchMutants {
                                     + " new CausalContext(DottedSet.ofDots(replaced), List.of()), added);"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
+                    .foundBy(30)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
+                    .foundBy(16)
                     .in("coordinator/WriteDecision", "asked.ofAllOwners(own)", "List.of(own)"));
 
     private PatchMutants() {}
