@@ -182,7 +182,11 @@ final class WriteOperation {
         forget();
         phase = Phase.TAKING;
         wait(remaining(), () -> {});
-        records.take(key, taker(route, false));
+        if (write.isMergePatch()) {
+            takeWhole(route, false);
+        } else {
+            records.take(key, taker(route, false));
+        }
     }
 
     private RecordReader taker(Route route, boolean isWhole) {

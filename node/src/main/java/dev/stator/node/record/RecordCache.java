@@ -1,6 +1,7 @@
 package dev.stator.node.record;
 
 import dev.stator.node.port.Span;
+import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
@@ -16,18 +17,41 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A full cache takes only one in {@value #ADMITTED_ONE_IN} of the whole records that are new to it. A hot key soon
  * gets in. Keys that are used once do not push it out, and the garbage collector does not copy their values.
+ *
+ * <p>A record with fields always gets in, since a patch needs all of it. Unless it is large it is kept encoded, which
+ * takes a quarter of the memory of its many versions.
  */
 final class RecordCache {
     private static final int RECORD_BYTES = 400;
+    private static final int ENCODED_BYTES = 200;
     private static final int ADMITTED_ONE_IN = 31; // odd, since a write offers its key twice
     private static final int RECORDS_MIN = 64;
 
     /** A record and its cost. The cost is kept, since reading an old record again would miss the processor's caches. */
-    private record Kept(StoredRecord record, long cost) {}
+    private sealed interface Kept {
+        StoredRecord record();
+
+        long cost();
+    }
+
+    private record Decoded(StoredRecord record, long cost) implements Kept {}
+
+    private record Encoded(byte[] bytes) implements Kept {
+        @Override
+        public StoredRecord record() {
+            return StoredRecord.decoded(bytes);
+        }
+
+        @Override
+        public long cost() {
+            return ENCODED_BYTES + bytes.length;
+        }
+    }
 
     private final long bytesMax;
     private final LinkedHashMap<Key, Kept> records = new LinkedHashMap<>(64, 0.75f, true);
     private final MetadataCache metadata;
+    private ByteSink sink = new ByteSink(0);
     private long bytes;
     private boolean hasSeenLarge;
     private int refused;
@@ -41,7 +65,8 @@ final class RecordCache {
     @Nullable
     StoredRecord whole(Key key) {
         Kept kept = records.get(key);
-        return kept != null && kept.record().state().isWhole() ? kept.record() : null;
+        StoredRecord record = kept == null ? null : kept.record();
+        return record != null && record.state().isWhole() ? record : null;
     }
 
     /** The record. The bytes of its values may be missing. */
@@ -64,13 +89,11 @@ final class RecordCache {
 
     void put(Key key, StoredRecord record) {
         hasSeenLarge |= isLarge(record);
-        long cost = cost(record);
-        if (!admits(key, cost)) {
+        Kept added = admitted(key, record);
+        if (added == null) {
             metadata.put(key, record);
             return;
         }
-        StoredRecord kept = cost > bytesMax / RECORDS_MIN ? record.withoutBytes() : record.apart();
-        Kept added = new Kept(kept, cost(kept));
         Kept before = records.put(key, added);
         if (before == null) {
             metadata.forget(key);
@@ -79,10 +102,25 @@ final class RecordCache {
         while (bytes > bytesMax) {
             Iterator<Map.Entry<Key, Kept>> eldest = records.entrySet().iterator();
             Map.Entry<Key, Kept> out = eldest.next();
-            metadata.put(out.getKey(), out.getValue().record());
+            if (out.getValue() instanceof Decoded decoded) {
+                metadata.put(out.getKey(), decoded.record());
+            }
             bytes -= out.getValue().cost();
             eldest.remove();
         }
+    }
+
+    private @Nullable Kept admitted(Key key, StoredRecord record) {
+        if (record.state().hasFields() && !isLarge(record)) {
+            sink = sink.emptied((int) Records.LARGE_BYTES);
+            return new Encoded(record.encoded(sink));
+        }
+        long cost = cost(record);
+        if (!admits(key, cost)) {
+            return null;
+        }
+        StoredRecord kept = cost > bytesMax / RECORDS_MIN ? record.withoutBytes() : record.apart();
+        return new Decoded(kept, cost(kept));
     }
 
     private static long cost(StoredRecord record) {

@@ -56,6 +56,10 @@ public final class ByteSource {
         return bytes;
     }
 
+    int position() {
+        return at;
+    }
+
     int skip(int length) {
         need(length);
         int from = at;

@@ -23,7 +23,8 @@ public enum FieldRole {
     /** The content type of a write that replaces versions as a put does, with the fields of a whole object. */
     public static final String REPLACE_TYPE = "stator/patch;mode=replace";
 
-    private static final FieldRole[] OF_OBJECTS = {FIELD, PATCH, REPLACED, REMOVED};
+    /** The index of the first character in which all stored types differ. */
+    private static final int DISTINCT_AT = 9;
 
     private final String start;
 
@@ -32,18 +33,24 @@ public enum FieldRole {
     }
 
     public static FieldRole of(String storedType) {
-        if (!storedType.startsWith("stator/")) {
+        if (storedType.length() < PATCH.start.length()) {
             return NONE;
         }
-        for (FieldRole role : OF_OBJECTS) {
-            if (storedType.startsWith(role.start)) {
-                boolean isComplete = role == PATCH
-                        ? storedType.startsWith(MERGE_TYPE) || storedType.startsWith(REPLACE_TYPE)
-                        : storedType.lastIndexOf('"') >= role.start.length();
-                return isComplete ? role : NONE;
-            }
+        FieldRole role =
+                switch (storedType.charAt(DISTINCT_AT)) {
+                    case 'e' -> FIELD;
+                    case 't' -> PATCH;
+                    case 'p' -> REPLACED;
+                    case 'm' -> REMOVED;
+                    default -> NONE;
+                };
+        if (role == NONE || !storedType.startsWith(role.start)) {
+            return NONE;
         }
-        return NONE;
+        boolean isComplete = role == PATCH
+                ? storedType.startsWith(MERGE_TYPE) || storedType.startsWith(REPLACE_TYPE)
+                : storedType.lastIndexOf('"') >= role.start.length();
+        return isComplete ? role : NONE;
     }
 
     /** Does such a version belong to one field? Several of them then share the identity of their patch. */

@@ -29,6 +29,7 @@ public final class KeyState {
     private final KnownWrites recent;
     private final boolean hasFields;
     private volatile long digest; // 0: not computed yet; two threads may compute the same value
+    private volatile byte @Nullable [] encoded;
 
     /**
      * @param live ascending by dot, all of them known
@@ -79,6 +80,15 @@ public final class KeyState {
     /** Has a patch written any of the live versions (PROTOCOL §7)? */
     public boolean hasFields() {
         return hasFields;
+    }
+
+    /** What {@link StateCodec} has read or written for this state, if it has kept that. */
+    byte @Nullable [] encoded() {
+        return encoded;
+    }
+
+    void keepEncoded(byte[] bytes) {
+        encoded = bytes;
     }
 
     public boolean hasValues() {
@@ -268,7 +278,7 @@ public final class KeyState {
                             : live.get(i).dot().compareTo(other.live.get(j).dot());
             if (order == 0) {
                 Version theirs = other.live.get(j++);
-                Version kept = same(live.get(i++), theirs);
+                Version kept = hasFields ? same(theirs, live.get(i++)) : same(live.get(i++), theirs);
                 isTheirs &= kept == theirs;
                 merged.add(kept);
             } else {

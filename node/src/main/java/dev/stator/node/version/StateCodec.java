@@ -1,6 +1,7 @@
 package dev.stator.node.version;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,35 +15,55 @@ import java.util.List;
  * </pre>
  *
  * Numbers are varints unless a width is given.
+ *
+ * <p>An object has many versions, and goes unchanged to several frames, a record and the cache. So its state keeps the
+ * bytes from which it was read, or to which it was first written.
  */
 public final class StateCodec {
     /** More actors or siblings than the limits allow for a key. */
     static final int COUNT_MAX = 1 << 16;
 
     static final int CONTENT_TYPE_MAX_BYTES = 1024;
+    private static final int KEPT_BYTES_MAX = 16 * 1024;
     private static final int VALUE = 1;
     private static final int BYTES = 2;
 
     private StateCodec() {}
 
     public static void write(KeyState state, ByteSink sink) {
+        byte[] kept = state.encoded();
+        if (kept != null) {
+            sink.raw(kept);
+            return;
+        }
+        int from = sink.length();
         writeDots(state.known(), sink);
         sink.varint(state.live().size());
         for (Version version : state.live()) {
             writeVersion(version, sink);
         }
         KnownWrites.of(state.recent()).write(sink);
+        keep(state, sink.array(), from, sink.length());
+    }
+
+    private static void keep(KeyState state, byte[] bytes, int from, int to) {
+        if (state.hasFields() && to - from <= KEPT_BYTES_MAX) {
+            state.keepEncoded(Arrays.copyOfRange(bytes, from, to));
+        }
     }
 
     public static KeyState read(ByteSource source) {
         try {
+            int from = source.position();
             DottedSet known = readDots(source);
             int count = source.count(COUNT_MAX);
             List<Version> live = new ArrayList<>(Math.min(count, 64));
             for (int i = 0; i < count; i++) {
                 live.add(readVersion(source));
             }
-            return new KeyState(known, live, KnownWrites.read(source, KeyState.RECENT_MAX));
+            KeyState state = new KeyState(known, live, KnownWrites.read(source, KeyState.RECENT_MAX));
+            keep(state, source.array(), from, source.position());
+            return state;
         } catch (IllegalArgumentException e) {
             throw new MalformedBytesException("not a key state: " + e.getMessage(), e);
         }

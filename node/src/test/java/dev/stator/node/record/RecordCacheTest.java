@@ -49,6 +49,23 @@ class RecordCacheTest {
     }
 
     @Test
+    void keepsTheLastObjectsWholeInLittleMemory() {
+        RecordCache cache = new RecordCache(1 << 20);
+        KeyState state = KeyState.EMPTY;
+        for (int i = 0; i < 20; i++) {
+            String type = "stator/field;name=\"" + i + "\"";
+            Sibling field = Sibling.value(new WriteIdentity(i), 1, type, 0, new byte[16]);
+            state = state.put(CausalContext.EMPTY, field, new Actor(1, 1)).state();
+        }
+        StoredRecord object = new StoredRecord(state, new Actor(1, 1));
+
+        IntStream.range(0, 1_000).forEach(i -> cache.put(Key.of("k" + i), object));
+
+        assertThat(IntStream.range(800, 1_000)).allMatch(i -> object.equals(cache.whole(Key.of("k" + i))));
+        assertThat(cache.any(Key.of("k0"))).isNull();
+    }
+
+    @Test
     void keepsTheMetadataOfTenTimesAsManyKeysAsRecords() {
         RecordCache cache = new RecordCache(1 << 20);
         int keys = 4_000;
