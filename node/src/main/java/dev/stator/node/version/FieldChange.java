@@ -78,7 +78,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
             }
         });
         boolean keepsExpiry = added.isEmpty() && patch.expires() == Sibling.NEVER && before.exists();
-        added.add(0, own(patch, keepsExpiry ? before.expires() : patch.expires()));
+        added.add(0, own(patch, keepsExpiry ? before.expiresWithout(members.keySet()) : patch.expires()));
         added.addAll(oldest(tombstones, keptTombstones, replaced));
         return new FieldChange(knowledge.state().without(replaced), CausalContext.EMPTY, added);
     }
@@ -93,16 +93,19 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
      */
     public static FieldChange replacing(Sibling write, CausalContext context, KeyState own, KeyState all) {
         List<Sibling> added = new ArrayList<>();
-        added.add(write.isValue() ? own(write, write.expires()) : write);
         SortedMap<String, String> body = CompactJson.members(text(write));
         SortedMap<String, String> expiries = CompactJson.members(body.get("fieldExpires"));
-        CompactJson.members(body.get("value")).forEach((name, value) -> {
-            String expiry = expiries.get(name);
-            long expires = expiry == null ? Sibling.NEVER : Long.parseLong(expiry);
+        SortedMap<String, String> members = CompactJson.members(body.get("value"));
+        long lastExpiry = members.isEmpty() ? write.expires() : write.time() + 1;
+        for (Map.Entry<String, String> member : members.entrySet()) {
+            String expiry = expiries.get(member.getKey());
+            long expires = Math.min(write.expires(), expiry == null ? Sibling.NEVER : Long.parseLong(expiry));
             if (expires > write.time()) {
-                added.add(field(write, name, value, expires));
+                added.add(field(write, member.getKey(), member.getValue(), expires));
+                lastExpiry = Math.max(lastExpiry, expires);
             }
-        });
+        }
+        added.add(0, write.isValue() ? own(write, lastExpiry) : write);
         Map<FieldWrite, Sibling> tombstones = new LinkedHashMap<>();
         for (Version version : all.replacedBy(context)) {
             if (version.sibling().role().isNamed()) {

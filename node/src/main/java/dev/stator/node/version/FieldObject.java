@@ -37,12 +37,16 @@ public final class FieldObject {
     private final SortedMap<String, Version> fields = new TreeMap<>();
     private @Nullable Version newest;
     private long expires;
+    private long modified; // also by a patch that has expired, and may have removed a field for good
 
     public FieldObject(KeyState state) {
         Set<WriteIdentity> outdatedPatches = new HashSet<>();
         Map<FieldWrite, FieldRole> outdated = new HashMap<>();
         for (Version version : state.live()) {
             Sibling sibling = version.sibling();
+            if (!sibling.isValue() || sibling.role() != FieldRole.NONE) {
+                modified = Math.max(modified, sibling.time());
+            }
             if (sibling.role().isTombstone()) {
                 outdatedPatches.add(sibling.identity());
                 outdated.merge(FieldWrite.of(sibling), sibling.role(), (a, b) -> a == b ? a : FieldRole.REMOVED);
@@ -79,9 +83,13 @@ public final class FieldObject {
         return fields;
     }
 
-    /** When the last part of the object expires, in milliseconds since 1970, or {@link Sibling#NEVER}. */
-    long expires() {
-        return expires;
+    /** When the last of the other fields expires. If there is none, it is when the object expires now. */
+    long expiresWithout(Set<String> names) {
+        return fields.entrySet().stream()
+                .filter(field -> !names.contains(field.getKey()))
+                .mapToLong(field -> field.getValue().sibling().expires())
+                .max()
+                .orElse(expires);
     }
 
     /** The expiries of those fields that have one, by name. */
@@ -104,7 +112,7 @@ public final class FieldObject {
             return Optional.empty();
         }
         ByteSink json = new ByteSink(256).int8('{');
-        ByteSink identities = new ByteSink(256);
+        ByteSink identities = new ByteSink(256).int8('{');
         int missingBytes = 0;
         for (Map.Entry<String, Version> field : fields.entrySet()) {
             Sibling sibling = field.getValue().sibling();
@@ -120,7 +128,7 @@ public final class FieldObject {
         }
         json.int8('}');
         long hash = WriteIdentity.hash(identities.toByteArray());
-        long time = newest.sibling().time();
+        long time = Math.min(modified, expires - 1);
         String type = expires == Sibling.NEVER ? CONTENT_TYPE : TtlParameter.added(CONTENT_TYPE, expires - time);
         byte[] bytes = missingBytes == 0 ? json.toByteArray() : null;
         int size = json.length() + missingBytes;

@@ -132,6 +132,18 @@ class PatchTableTest extends BothVersions {
         });
     }
 
+    @Test
+    void siblingsSayWhichOfThemIsTheObject() throws Exception {
+        KeyState state = patched(KeyState.EMPTY, FieldRole.MERGE_TYPE, "{'tea':2}")
+                .put(CausalContext.EMPTY, ScriptedGateway.sibling("{}", "application/json"), new Actor(2, 1))
+                .state();
+        servers.gateway().reads(state);
+
+        JsonNode siblings = json(send("GET", "/v1/keys/cart")).get("siblings");
+
+        assertThat(siblings).extracting(one -> one.path("fields").asBoolean()).containsExactly(false, true);
+    }
+
     private static KeyState patched(KeyState state, String type, String body) {
         FieldChange.Knowledge knowledge = new FieldChange.Knowledge(state, state.known(), List.of(), 0);
         return FieldChange.merging(ScriptedGateway.sibling(quoted(body), type), knowledge)

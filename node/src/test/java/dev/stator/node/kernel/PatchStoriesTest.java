@@ -221,6 +221,43 @@ class PatchStoriesTest {
     }
 
     @Test
+    void objectExpiresWithTheLastFieldThatARemovalLeaves() {
+        a.written(patch("{'tea':1}"));
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'jam':1}"));
+        a.written(patch("{'tea':null}"));
+
+        story.pass(300_000);
+
+        assertThat(shown(b)).isEmpty();
+    }
+
+    @Test
+    void timeOfAnObjectDoesNotGoBackWhenItsLastPatchExpires() {
+        a.written(patch("{'tea':1}"));
+        story.pass(100_000);
+        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'lock':1}"));
+        long modified = b.got().values().get(0).sibling().time();
+
+        story.pass(300_000);
+
+        assertThat(shown(b)).containsExactly("{'tea':1}");
+        assertThat(b.got().values().get(0).sibling().time()).isEqualTo(modified);
+    }
+
+    @Test
+    void wholeObjectExpiresWithItsTtlOrWithItsLastField() {
+        a.written(write(TtlParameter.added(FieldRole.REPLACE_TYPE, 200_000), "{'value':{'tea':1}}"));
+        story.pass(300_000);
+        List<String> afterTtl = shown(b);
+
+        a.written(write(FieldRole.REPLACE_TYPE, "{'value':{'tea':1},'fieldExpires':{'tea':1}}"));
+        story.pass(1_000);
+
+        assertThat(afterTtl).isEmpty();
+        assertThat(shown(b)).isEmpty();
+    }
+
+    @Test
     void conditionComparesTheEntityTagOfTheWholeObject() {
         a.written(patch("{'tea':1}"));
         String tag = b.written(patch("{'jam':1}")).identity().toString();

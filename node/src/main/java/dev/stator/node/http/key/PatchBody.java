@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.stator.node.http.message.JsonText;
@@ -17,6 +18,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Checks the body of a patch, and gives it the one form that coordinators read: UTF-8 without white space, and with one
@@ -32,7 +38,15 @@ final class PatchBody {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNumberLength(Integer.MAX_VALUE) // numbers stay text
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .build())
             .build();
+
+    /** Where a message of the parser goes on with advice for programmers. */
+    private static final Pattern ADVICE =
+            Pattern.compile(" \\((start marker|for \\w+ starting|not recognized)|: enable `");
 
     private interface Part {
         void copy(PatchBody body) throws IOException, Refused;
@@ -69,7 +83,7 @@ final class PatchBody {
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            String reason = e.getOriginalMessage().replaceFirst("(?s) \\((start marker|for \\w+ starting) at .*", "");
+            String reason = ADVICE.split(e.getOriginalMessage(), 2)[0];
             throw Refused.badRequest("the body of a patch is not valid JSON" + place + ": " + reason);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // a string is read
@@ -89,20 +103,33 @@ final class PatchBody {
     }
 
     private void wholeObject(long expiresMax) throws IOException, Refused {
-        boolean[] hasValue = {false};
+        Set<String> members = new HashSet<>();
+        Set<String> names = new HashSet<>();
+        List<String> expiring = new ArrayList<>();
         fields("the body of a patch", member -> {
-            String name = parser.currentToken() == JsonToken.START_OBJECT ? parser.currentName() : "";
-            if (name.equals("value")) {
-                hasValue[0] = true;
-                fields(name, field -> value(2));
-            } else if (name.equals("fieldExpires")) {
-                fields(name, field -> expiry(expiresMax));
-            } else {
-                throw Refused.badRequest("the body may have only the objects 'value' and 'fieldExpires'");
+            String name = parser.currentName();
+            members.add(name);
+            switch (name) {
+                case "value" ->
+                    fields("'value'", field -> {
+                        names.add(parser.currentName());
+                        value(2);
+                    });
+                case "fieldExpires" ->
+                    fields("'fieldExpires'", field -> {
+                        expiring.add(parser.currentName());
+                        expiry(expiresMax);
+                    });
+                default ->
+                    throw Refused.badRequest("the body may have only 'value' and 'fieldExpires', not '" + name + "'");
             }
         });
-        if (!hasValue[0]) {
+        if (!members.contains("value")) {
             throw Refused.badRequest("the body lacks the object 'value'");
+        }
+        expiring.removeAll(names);
+        if (!expiring.isEmpty()) {
+            throw Refused.badRequest("'fieldExpires' names '" + expiring.get(0) + "', which is no field of 'value'");
         }
     }
 
@@ -130,8 +157,8 @@ final class PatchBody {
                 throw new Refused(Problem.of(
                         413,
                         "object-too-large",
-                        "an object may have at most " + FieldChange.FIELDS_MAX + " fields, and this patch names more"
-                                + " than " + NAMES_MAX));
+                        "a request may name at most " + NAMES_MAX + " fields, and patches add at most "
+                                + FieldChange.FIELDS_MAX + " to an object: divide the fields among several keys"));
             }
             text.append(count > 1 ? ",\"" : "\"").append(quoted).append("\":");
             parser.nextToken();

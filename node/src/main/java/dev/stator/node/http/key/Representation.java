@@ -5,11 +5,13 @@ import dev.stator.node.http.message.Answer;
 import dev.stator.node.http.message.Body;
 import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Json;
+import dev.stator.node.http.message.JsonText;
 import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.http.message.Target;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.EntityTag;
+import dev.stator.node.version.FieldObject;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
@@ -54,7 +56,9 @@ final class Representation {
             return notFound(
                     state.live().isEmpty() ? "the key was never written" : "the key was deleted", state, context);
         }
-        return values.size() == 1 ? one(values.get(0), 1, context, request) : several(target, values, context, request);
+        return values.size() == 1
+                ? one(values.get(0), 1, context, request)
+                : several(target, state, values, context, request);
     }
 
     private static Answer notFound(String detail, KeyState state, String context) {
@@ -117,7 +121,8 @@ final class Representation {
                 .header(HttpHeaderNames.VARY, Headers.ACCEPT);
     }
 
-    private static Answer several(Target.OfKey target, List<Version> values, String context, HttpHeaders request)
+    private static Answer several(
+            Target.OfKey target, KeyState state, List<Version> values, String context, HttpHeaders request)
             throws Refused {
         String tag = EntityTag.of(values).text();
         if (!Preconditions.matches(request, tag)) {
@@ -142,7 +147,7 @@ final class Representation {
             answer.header(HttpHeaderNames.CONTENT_TYPE, MULTIPART + "; boundary=" + boundary)
                     .body(multipartBody(values, boundary));
         } else {
-            answer.header(HttpHeaderNames.CONTENT_TYPE, Headers.JSON).body(jsonBody(values));
+            answer.header(HttpHeaderNames.CONTENT_TYPE, Headers.JSON).body(jsonBody(values, new FieldObject(state)));
         }
         link(target, values, answer);
         return answer;
@@ -169,7 +174,7 @@ final class Representation {
         return DateFormatter.format(new Date(millis));
     }
 
-    static Body jsonBody(List<Version> values) {
+    static Body jsonBody(List<Version> values, FieldObject fields) {
         List<Body.Part> parts = new ArrayList<>();
         for (Version version : values) {
             Sibling sibling = version.sibling();
@@ -182,7 +187,8 @@ final class Representation {
             }
             entry.put("size", sibling.size());
             String object = new String(Json.bytes(entry), StandardCharsets.UTF_8);
-            String open = object.substring(0, object.length() - 1);
+            String open =
+                    object.substring(0, object.length() - 1) + (fields.is(version) ? JsonText.membersOf(fields) : "");
             parts.add(utf8((parts.isEmpty() ? "{\"siblings\":[" : "\"},") + open + ",\"value\":\""));
             parts.add(new Body.Part(sibling.content(), true));
         }

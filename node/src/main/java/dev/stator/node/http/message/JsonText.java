@@ -57,7 +57,7 @@ public final class JsonText {
             }
             describe(sibling);
             if (object != null && object.is(versions.get(i))) {
-                describe(object);
+                text.append(membersOf(object));
             }
             value(sibling);
             text.append('}');
@@ -75,12 +75,12 @@ public final class JsonText {
         text.append('"');
     }
 
-    private void describe(FieldObject object) {
-        text.append(",\"fields\":true");
+    /** The further members of a version that is an object, each behind a comma. */
+    public static String membersOf(FieldObject object) {
         StringJoiner expiries = new StringJoiner(",", ",\"fieldExpires\":{", "}").setEmptyValue("");
         object.fieldExpiries()
                 .forEach((name, expires) -> expiries.add('"' + name + "\":\"" + Instant.ofEpochMilli(expires) + '"'));
-        text.append(expiries);
+        return ",\"fields\":true" + expiries;
     }
 
     private void value(Sibling sibling) {

@@ -28,6 +28,22 @@ class PatchBodyTest {
     }
 
     @Test
+    void numberMayHaveAnyLength() throws Refused {
+        byte[] body = ("{\"a\":" + "7".repeat(2_000) + "}").getBytes(UTF_8);
+
+        assertThat(PatchBody.ofMergePatch(body)).isEqualTo(body);
+    }
+
+    @Test
+    void expiryOfAMisspeltFieldIsRefused() {
+        byte[] body = "{\"fieldExpires\":{\"tee\":\"1970-01-01T00:00:02Z\"},\"value\":{\"tea\":{}}}".getBytes(UTF_8);
+
+        Refused refused = catchThrowableOfType(Refused.class, () -> PatchBody.ofWholeObject(body, 2_500));
+
+        assertThat(refused.problem().detail()).contains("'tee', which is no field");
+    }
+
+    @Test
     void byteOrderMarkNamesTheEncoding() throws Refused {
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
             assertThat(PatchBody.ofMergePatch("\uFEFF{\"ä\":1}".getBytes(charset)))
@@ -45,6 +61,8 @@ class PatchBodyTest {
             {"a":1}{}       | more follows it
             {"a":[1         | not valid JSON at line 1
             {tea:2}         | not valid JSON at line 1, column 2
+            {"a":NaN}       | Non-standard token 'NaN'
+            {/* a */}       | comment
             {"a":1,"a":2}   | Duplicate field 'a'
             {"a":"\\ud83c"} | unpaired surrogate
             """)
@@ -52,7 +70,7 @@ class PatchBodyTest {
         Problem problem = refusal(body.getBytes(UTF_8));
 
         assertThat(problem.status()).isEqualTo(400);
-        assertThat(problem.detail()).contains(cause).doesNotContain("REDACTED");
+        assertThat(problem.detail()).contains(cause).doesNotContain("REDACTED", "Feature");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.FieldObject;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
@@ -27,7 +28,7 @@ class RepresentationTest {
 
     @Test
     void jsonHasEachVersionAndTheAnnouncedLength() throws IOException {
-        Body body = Representation.jsonBody(values);
+        Body body = Representation.jsonBody(values, new FieldObject(KeyState.EMPTY));
 
         byte[] bytes = body.whole().array();
 
@@ -55,7 +56,7 @@ class RepresentationTest {
         int piece = Body.CHUNK_BYTES;
         int[] sizes = {piece - 1, piece, piece + 1, 2 * piece, 2 * piece + 2};
         List<Version> large = versionsOf(sizes);
-        Body body = Representation.jsonBody(large);
+        Body body = Representation.jsonBody(large, new FieldObject(KeyState.EMPTY));
 
         byte[] bytes = body.whole().array();
 
