@@ -40,7 +40,7 @@ final class ReadBeforeWrite {
         void stale();
     }
 
-    private static final int PATCHES_PER_CLEANUP = 8;
+    private static final int PATCHES_PER_CLEANUP = 4;
 
     private final OperationContext context;
     private final Route route;

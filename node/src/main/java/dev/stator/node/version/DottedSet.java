@@ -143,6 +143,12 @@ public final class DottedSet {
         return at >= 0 && entries.get(at).contains(dot.counter());
     }
 
+    /** The counter up to which all dots of {@code actor} are in. */
+    long upTo(Actor actor) {
+        int at = indexOf(actor);
+        return at < 0 ? 0 : entries.get(at).upTo();
+    }
+
     /** The largest counter known of {@code actor}, 0 when there is none. */
     public long highest(Actor actor) {
         int at = indexOf(actor);

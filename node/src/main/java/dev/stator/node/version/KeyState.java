@@ -28,6 +28,7 @@ public final class KeyState {
     private final List<Version> live;
     private final KnownWrites recent;
     private final boolean hasFields;
+    private final long valueSize;
     private volatile long digest; // 0: not computed yet; two threads may compute the same value
     private volatile byte @Nullable [] encoded;
 
@@ -41,16 +42,25 @@ public final class KeyState {
         this.recent = KnownWrites.of(recent);
         Version previous = null;
         boolean isAnyOfObject = false;
+        long bytes = 0;
+        long knownUpTo = 0; // of the previous version's actor
         for (Version version : this.live) {
-            if (!known.contains(version.dot())) {
+            Dot dot = version.dot();
+            if (previous == null || !previous.dot().actor().equals(dot.actor())) {
+                knownUpTo = known.upTo(dot.actor());
+            }
+            if (dot.counter() > knownUpTo && !known.contains(dot)) {
                 throw new IllegalArgumentException("live but not known: " + version);
             }
-            if (previous != null && previous.dot().compareTo(version.dot()) >= 0) {
+            if (previous != null && previous.dot().compareTo(dot) >= 0) {
                 throw new IllegalArgumentException("versions do not ascend by dot: " + version);
             }
             previous = version;
-            isAnyOfObject |= version.sibling().role() != FieldRole.NONE;
+            Sibling sibling = version.sibling();
+            isAnyOfObject |= sibling.role() != FieldRole.NONE;
+            bytes += sibling.isValue() ? sibling.size() + sibling.fieldOverheadBytes() : 0;
         }
+        this.valueSize = bytes;
         this.hasFields = isAnyOfObject;
         if (this.recent.size() > RECENT_MAX) {
             throw new IllegalArgumentException("recent holds " + this.recent.size() + " writes");
@@ -102,12 +112,7 @@ public final class KeyState {
 
     /** The size of all live values, also of those whose bytes are left out. */
     public long valueSize() {
-        long bytes = 0;
-        for (Version version : live) {
-            Sibling sibling = version.sibling();
-            bytes += sibling.isValue() ? sibling.size() + sibling.fieldOverheadBytes() : 0;
-        }
-        return bytes;
+        return valueSize;
     }
 
     /** The size of the values whose bytes are present, and of the metadata of fields. */
