@@ -1421,7 +1421,7 @@ components:
         fieldExpires: {$ref: '#/components/schemas/FieldExpires'}
     FieldExpires:
       type: object
-      description: The fields of these names expire at these times. The other fields do not expire.
+      description: The fields of these names expire at these times. A TTL of the request ends all fields.
       additionalProperties: {type: string, format: date-time}
       example: {tea: '2030-03-04T10:00:00.250Z'}
     KeyLine:
