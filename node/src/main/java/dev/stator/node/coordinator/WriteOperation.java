@@ -132,7 +132,7 @@ final class WriteOperation {
         fetched = KeyState.EMPTY;
         boolean needsHints =
                 context.isBehind(route, key) && ReadBeforeWriteDecision.readsFirst(context.settings, write, attempt);
-        if (asked.isEnough() && !needsHints) {
+        if (asked.isEnough() && !needsHints && !write.isMergePatch()) { // a patch may ask to drop field tombstones
             takeKey(route);
         } else if (attempt.askFirst()) {
             wait(remaining(), () -> {});

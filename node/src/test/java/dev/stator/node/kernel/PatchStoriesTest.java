@@ -220,6 +220,18 @@ class PatchStoriesTest {
         assertThat(shown(b)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "3, 1", "3, 2", "3, 3"})
+    void fieldTombstonesAreDroppedUnderEachQuorum(int replicas, int writeQuorum) {
+        Story.Node owner = Story.of(replicas, 1, writeQuorum, "a", "b", "c").node("a");
+
+        for (int i = 0; i < 200; i++) {
+            owner.written(patch("{'item" + i + "':1,'item" + (i - 1) + "':null}"));
+        }
+
+        assertThat(owner.stored().live()).hasSizeLessThan(30);
+    }
+
     @Test
     void objectExpiresWithTheLastFieldThatARemovalLeaves() {
         a.written(patch("{'tea':1}"));

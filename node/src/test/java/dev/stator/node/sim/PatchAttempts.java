@@ -68,6 +68,7 @@ final class PatchAttempts implements Checker {
 
     private final History history;
     private final Map<WriteIdentity, UserWrite> writes = new HashMap<>();
+    private final Map<SimNode, Map<Key, KeyState>> lastWritten = new HashMap<>();
     private final Map<Key, Set<Dot>> registered = new HashMap<>();
     private final Map<Key, List<Attempt>> attempts = new HashMap<>();
     private final Map<Key, Map<String, FieldValue>> values = new HashMap<>();
@@ -120,6 +121,11 @@ final class PatchAttempts implements Checker {
 
     @Override
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
+        KeyState last =
+                lastWritten.computeIfAbsent(node, any -> new HashMap<>()).put(key, after.state());
+        boolean isDamaged = node.disk().isDamaged(key); // the cache may still have the record
+        KeyState base =
+                isDamaged && last != null && after.state().known().containsAll(last.known()) ? last : before.state();
         Set<Dot> known = registered.computeIfAbsent(key, any -> new HashSet<>());
         List<Version> made = after.state().live().stream()
                 .filter(one -> known.add(one.dot()))
@@ -148,7 +154,7 @@ final class PatchAttempts implements Checker {
                 valueOf(key, version).write.dots().add(version.dot()); // a retry is acknowledged with it
             }
         }
-        onAttempt.accept(attempt, before.state());
+        onAttempt.accept(attempt, base);
         of(key).add(attempt);
     }
 
