@@ -9,7 +9,7 @@ final class PatchMutants {
     static final List<Mutant> ALL = List.of(
             breaking("rule 37: a patch merges what the asked owners know", "patch starts from the own record")
                     .among("PATCHES")
-                    .foundBy(28)
+                    .foundBy(31)
                     .in(
                             "coordinator/WriteDecision",
                             "new FieldChange.Knowledge(all,",
@@ -24,7 +24,7 @@ final class PatchMutants {
                                     + " new CausalContext(DottedSet.ofDots(replaced), List.of()), added);"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
-                    .foundBy(30)
+                    .foundBy(119)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
