@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordCache {
     private static final int RECORD_BYTES = 400;
-    private static final int ENCODED_BYTES = 200;
+    private static final long ENCODED_BYTES = 200;
     private static final int ADMITTED_ONE_IN = 31; // odd, since a write offers its key twice
     private static final int RECORDS_MIN = 64;
 

@@ -42,8 +42,8 @@ final class Patches {
             return Optional.of(Problem.of(
                     409,
                     "plain-value",
-                    "the key has a value that a put wrote, which has no fields: get the value, and turn it into fields by a"
-                            + " PATCH of the type " + Headers.WHOLE_OBJECT
+                    "the key has a value that a put wrote, which has no fields: get the value, and turn it into"
+                            + " fields by a PATCH of the type " + Headers.WHOLE_OBJECT
                             + " with its context; or patch another key"));
         } else if (outcome instanceof WriteOutcome.NoPatches) {
             return Optional.of(Problem.of(
