@@ -6,6 +6,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.Authority;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +55,7 @@ class AbandonedWriteIT {
             cluster.signal(0, "STOP");
             try {
                 silent.getOutputStream().write(deleteFrame("/v1/keys/a"));
-                Nemesis.pause(200);
+                Thread.sleep(200);
                 Eventually.of("the later put", () -> other.blocking().put(key, key.bytes()), WriteResult.Written.class);
             } finally {
                 cluster.signal(0, "CONT");

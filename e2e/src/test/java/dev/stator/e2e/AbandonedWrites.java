@@ -6,6 +6,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.Authority;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +25,7 @@ import javax.net.ssl.SSLContext;
  */
 final class AbandonedWrites {
     /** A store in which no node owns all keys. */
-    static final String FOUR = Cluster.FIVE.replace("replicas: 5", "replicas: 4");
+    static final String FOUR = Cluster.ofNodes(4);
 
     private static final int KEYS_PER_CLIENT = 6;
 
@@ -39,7 +40,7 @@ final class AbandonedWrites {
             cluster.signal(0, "STOP");
             try {
                 attempts.stream().map(Attempt::sendAndGiveUp).toList().forEach(CompletableFuture::join);
-                Nemesis.pause(200); // as long as nodes may go without a sign of the client
+                Thread.sleep(200); // as long as nodes may go without a sign of the client
                 for (Attempt attempt : attempts) {
                     Eventually.of(
                             "the later put",

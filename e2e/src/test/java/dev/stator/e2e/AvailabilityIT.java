@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ class AvailabilityIT {
 
         Eventually.await("ten seconds at rest").untilAsserted(() -> {
             IdleCost cost = new IdleCost(idle);
-            Nemesis.pause(10_000);
+            Thread.sleep(10_000);
             cost.assertIsLow();
         });
     }

@@ -3,7 +3,6 @@ package dev.stator.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.client.Put;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
@@ -11,7 +10,6 @@ import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Batches of the Java client and of the command, against real nodes. */
 abstract class BatchCases {
-    private static final int KEYS = 4_000;
-
     private final Shell shell;
     private final Cluster cluster;
 
@@ -33,28 +29,11 @@ abstract class BatchCases {
     @Test
     void batchesLoseAndDoubleNothingWhileANodeIsKilled() throws Exception {
         try (StatorClient client = cluster.patientClient()) {
-            assertThat(client.ringKnown().get()).isTrue();
-            List<Key> keys =
-                    IntStream.range(0, KEYS).mapToObj(i -> Key.of("k/" + i)).toList();
-            ProcessHandle victim = ProcessHandle.of(cluster.node(1).pid()).orElseThrow();
-            List<WriteResult> written = new ArrayList<>();
-
-            client.blocking()
-                    .putAll(keys.stream().map(key -> new Put(key, key.bytes())).iterator(), (key, result) -> {
-                        written.add(result);
-                        if (written.size() == KEYS / 2) {
-                            victim.destroyForcibly();
-                        }
-                    });
-
-            assertThat(written).hasSize(KEYS).hasOnlyElementsOfType(WriteResult.Written.class);
-            cluster.awaitFullReplication();
-            client.blocking().getAll(keys).forEach((key, read) -> assertThat(ChaosUser.bytesIn(read))
-                    .as("%s", key)
-                    .containsExactly(key.bytes()));
+            BatchesBesideAKill.assertAllSucceed(cluster, client);
 
             assertCommandUsesBatches();
-            assertThat(client.blocking().getAll(keys).values()).hasOnlyElementsOfType(ReadResult.NotFound.class);
+            assertThat(client.blocking().getAll(BatchesBesideAKill.KEYS).values())
+                    .hasOnlyElementsOfType(ReadResult.NotFound.class);
         }
     }
 

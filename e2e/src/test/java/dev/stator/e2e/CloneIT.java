@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.stator.client.StatorClient;
+import dev.stator.e2e.large.Proc;
+import dev.stator.testkit.Eventually;
 import dev.stator.testkit.TestPorts;
 import java.io.File;
 import java.io.IOException;
@@ -38,9 +40,7 @@ class CloneIT {
 
     @Test
     void olderOfTwoProcessesOnCopiesOfOneDiskEndsItselfAndNothingAcknowledgedIsLost() throws Exception {
-        assumeThat(Files.exists(Path.of("/proc/self/cmdline")))
-                .as("the system shows command lines in /proc")
-                .isTrue();
+        assumeThat(Proc.isThere()).as("the system shows command lines in /proc").isTrue();
         Tally alone = new Tally(LATE_NANOS);
         Tally both = new Tally(LATE_NANOS);
         Tally after = new Tally(LATE_NANOS);
@@ -49,12 +49,10 @@ class CloneIT {
                 StatorClient client = cluster.client();
                 Crowd crowd = new Crowd(client, new SplittableRandom(6))) {
             Cluster.Node node = cluster.node(COPIED);
-            Path process = Path.of("/proc/" + node.pid());
-            List<String> command =
-                    List.of(Files.readString(process.resolve("cmdline")).split("\0"));
-            File workingDirectory = process.resolve("cwd").toRealPath().toFile();
+            List<String> command = Proc.command(node.pid());
+            File workingDirectory = Proc.workingDirectory(node.pid()).toFile();
             crowd.startAtFullPace(alone);
-            Nemesis.pause(2_000);
+            Thread.sleep(2_000);
             crowd.stop();
             cluster.stator("stop", node.name()).orFail();
             int admin = TestPorts.free();
@@ -124,7 +122,7 @@ class CloneIT {
         cluster.stator("start", name, "--accept-rollback").orFail();
         cluster.awaitFullReplication(90);
         crowd.startAtFullPace(after);
-        Nemesis.pause(2_000);
+        Thread.sleep(2_000);
         crowd.stop();
         System.out.println("after: " + after);
         assertThat(after.notDone()).isEmpty();

@@ -8,6 +8,7 @@ import dev.stator.client.ClientConfig;
 import dev.stator.client.Patience;
 import dev.stator.client.StatorClient;
 import dev.stator.e2e.large.AdminPage;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,6 +63,11 @@ public final class Cluster implements AutoCloseable {
         this.data = data;
     }
 
+    /** Returns the manifest {@link #FIVE} with another number of nodes. */
+    static String ofNodes(int nodes) {
+        return FIVE.replace("replicas: 5", "replicas: " + nodes);
+    }
+
     /** @param manifest the cluster's manifest, or empty for the bundled one */
     static Cluster up(Path directory, String manifest) {
         return up(Shell.in(directory), directory, manifest);
@@ -96,8 +102,7 @@ public final class Cluster implements AutoCloseable {
     static Cluster upWithNodes(int nodes, Path directory) {
         Shell shell = Shell.in(directory);
         shell.set("STATOR_NODE_JAVA_OPTS", "");
-        String manifest =
-                FIVE.replace("replicas: 5", "replicas: " + nodes).replace("partitions: 64", "partitions: 1024");
+        String manifest = ofNodes(nodes).replace("partitions: 64", "partitions: 1024");
         return up(directory, manifest, shell, words -> shell.bash("./stator '" + String.join("' '", words) + "'", 900));
     }
 
@@ -353,6 +358,13 @@ public final class Cluster implements AutoCloseable {
         Eventually.within(secondsMax, "delivery of all hints, and equal copies")
                 .pollInterval(Duration.ofMillis(500))
                 .until(this::isFullyReplicated);
+    }
+
+    /** Waits until a node has told the others how many writes it has synced. At rest, its messages are gossip. */
+    void awaitGossipOf(int index) {
+        double before = metric(index, "stator_internode_total", "message_received");
+        Eventually.await("gossip")
+                .until(() -> metric(index, "stator_internode_total", "message_received") > before + 20);
     }
 
     /** Waits until all nodes report this state of the first link. */

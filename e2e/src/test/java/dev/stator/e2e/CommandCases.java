@@ -66,7 +66,7 @@ abstract class CommandCases {
                             .isPresent());
         }
         cluster.inProcess("put", "session", "x7f", "--ttl", "2s").orFail();
-        Nemesis.pause(3_000);
+        Thread.sleep(3_000);
 
         for (Cluster.Node node : cluster.nodes()) {
             assertThat(read(node, key))

@@ -4,6 +4,7 @@ import dev.stator.client.BlockingClient;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("alone")
 class CrowdedKeyIT {
-    private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
+    private static final String THREE = Cluster.ofNodes(3);
     private static final Key HOT = Key.of("hot");
     private static final int VERSIONS = 16;
     private static final int CLIENTS = 48;

@@ -6,6 +6,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 class ExpiryIT {
-    private static final String THREE =
-            Cluster.FIVE.replace("replicas: 5", "replicas: 3").replace("partitions: 64", "partitions: 16");
+    private static final String THREE = Cluster.ofNodes(3).replace("partitions: 64", "partitions: 16");
 
     private static final Map<String, String> SHORT = Map.of(
             "STATOR_TOMBSTONE_MILLIS", "3000",
@@ -85,7 +85,7 @@ class ExpiryIT {
                 assertThat(second)
                         .as("seconds of puts without a level; the node holds %s", reading)
                         .isLessThan(SECONDS_MIN + Eventually.GUARD_SECONDS);
-                Nemesis.pause((int) Math.max(0, 1_000 - (System.nanoTime() - begun) / 1_000_000));
+                Thread.sleep((int) Math.max(0, 1_000 - (System.nanoTime() - begun) / 1_000_000));
             }
         }
     }

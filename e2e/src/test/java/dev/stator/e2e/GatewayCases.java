@@ -12,7 +12,9 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.Proc;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -413,7 +415,7 @@ abstract class GatewayCases {
         StringBuilder lines = new StringBuilder();
         for (ProcessHandle one : Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .toList()) {
-            lines.append(Files.readString(Path.of("/proc", Long.toString(one.pid()), "cmdline")));
+            lines.append(Proc.command(one.pid()));
         }
         return lines.toString();
     }

@@ -8,11 +8,11 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.Proc;
+import dev.stator.e2e.large.ProcessUsage;
 import dev.stator.ring.Key;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.stator.testkit.Eventually;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("alone")
 class HotKeyIT {
-    private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
+    private static final String THREE = Cluster.ofNodes(3);
     private static final Key HOT = Key.of("hot");
     private static final long LATE_NANOS = 7_000_000_000L;
     private static final int VALUE_BYTES = 1 << 20;
@@ -102,17 +102,11 @@ class HotKeyIT {
     }
 
     /** Returns the peak memory of each process in bytes, as Linux counts it. */
-    private static List<Long> resident(List<Cluster.Node> nodes) throws IOException {
-        List<Long> bytes = new ArrayList<>();
-        for (Cluster.Node node : nodes) {
-            Path status = Path.of("/proc", Long.toString(node.pid()), "status");
-            for (String line : Files.exists(status) ? Files.readAllLines(status) : List.<String>of()) {
-                if (line.startsWith("VmHWM:")) {
-                    bytes.add(1024 * Long.parseLong(line.replaceAll("[^0-9]", "")));
-                }
-            }
-        }
-        return bytes;
+    private static List<Long> resident(List<Cluster.Node> nodes) {
+        return nodes.stream()
+                .flatMap(node -> Proc.usage(node.pid()).stream())
+                .map(ProcessUsage::residentBytesMax)
+                .toList();
     }
 
     private static String beside(Cluster cluster, Context nothing, Crowd crowd, Tally tally, int seconds)
@@ -125,7 +119,7 @@ class HotKeyIT {
 
     private static void work(Crowd crowd, Tally tally, int seconds) throws Exception {
         crowd.startAtFullPace(tally);
-        Nemesis.pause(1000 * seconds);
+        Thread.sleep(1000L * seconds);
         crowd.stop();
     }
 }

@@ -2,11 +2,12 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.e2e.large.Proc;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.Properties;
 
 /** Measures and bounds what the nodes of a store cost from this object's creation on, from Linux's {@code /proc}. */
 final class IdleCost {
@@ -37,14 +38,14 @@ final class IdleCost {
         long cpuNanos = cpuNanos(cluster) - cpuNanosBefore;
         int nodes = cluster.nodes().size();
         double nanos = (double) nodes * (System.nanoTime() - begunNanos);
-        long kibibytes = 0;
+        long bytes = 0;
         long accepted = 0;
         for (Cluster.Node node : cluster.nodes()) {
-            kibibytes += number(proc(node, "status"), "VmRSS:");
+            bytes += Proc.usage(node.pid()).orElseThrow().residentBytes();
             accepted += accepted(node);
         }
         double corePercent = 100 * cpuNanos / nanos;
-        long mebibytes = kibibytes / 1024 / nodes;
+        long mebibytes = (bytes >> 20) / nodes;
         System.out.printf(
                 "idle nodes=%d: per node %.2f %% of a core, %d MiB, %.1f connections%n",
                 nodes, corePercent, mebibytes, 2.0 * accepted / nodes);
@@ -55,29 +56,10 @@ final class IdleCost {
 
     /** Counts the established connections of the node's internode port. Another node has the other end of each. */
     private static long accepted(Cluster.Node node) throws IOException {
-        long port = number(Path.of(node.data()).resolveSibling("node.properties"), "internode.port");
-        String established = " *\\d+: \\w+:%04X \\w+:\\w+ 01 .*".formatted(port);
-        return Stream.concat(lines(proc(node, "net/tcp")), lines(proc(node, "net/tcp6")))
-                .filter(line -> line.matches(established))
-                .count();
-    }
-
-    private static Path proc(Cluster.Node node, String file) {
-        return Path.of("/proc", Long.toString(node.pid()), file);
-    }
-
-    private static long number(Path file, String name) throws IOException {
-        return lines(file)
-                .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .sum();
-    }
-
-    private static Stream<String> lines(Path file) throws IOException {
-        try {
-            return Files.readAllLines(file).stream();
-        } catch (NoSuchFileException e) { // the host has no IPv6
-            return Stream.empty();
+        Properties settings = new Properties();
+        try (Reader file = Files.newBufferedReader(Path.of(node.data()).resolveSibling("node.properties"))) {
+            settings.load(file);
         }
+        return Proc.connectionsAt(Integer.parseInt(settings.getProperty("internode.port")));
     }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -40,14 +39,14 @@ class IdleCostIT {
     /** Both stores are measured at the same time, since the speed of a machine changes. */
     @ParameterizedTest
     @CsvSource({"60, 6", "12, 3"})
-    void storesStartAndComeToRest(int many, int few) throws IOException {
+    void storesStartAndComeToRest(int many, int few) throws IOException, InterruptedException {
         Cluster large = up(many);
         Cluster small = up(few);
-        pass(REST);
+        Thread.sleep(REST.toMillis());
 
         IdleCost ofLarge = new IdleCost(large);
         IdleCost ofSmall = new IdleCost(small);
-        pass(MEASURED);
+        Thread.sleep(MEASURED.toMillis());
 
         ofLarge.assertIsLow();
         ofSmall.assertIsLow();
@@ -60,9 +59,5 @@ class IdleCostIT {
         System.out.printf("idle nodes=%d: up in %.0f s%n", nodes, (System.nanoTime() - begun) / 1e9);
         cluster.awaitFullReplication(START_SECONDS_MAX);
         return cluster;
-    }
-
-    private static void pass(Duration time) {
-        Awaitility.await().pollDelay(time).forever().until(() -> true);
     }
 }

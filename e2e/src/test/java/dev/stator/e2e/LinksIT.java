@@ -8,6 +8,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two linked stores of real processes (FAILURES 108), and a copy of the directory of one of them. */
 @Tag("ci")
 class LinksIT {
-    private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
+    private static final String THREE = Cluster.ofNodes(3);
     private static final String MEBIBYTE = "x".repeat(1 << 20);
 
     @TempDir

@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

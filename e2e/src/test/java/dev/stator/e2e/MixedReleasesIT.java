@@ -8,6 +8,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +33,9 @@ class MixedReleasesIT {
     private static final int OPERATIONS_PER_STEP = 400;
 
     /** One node is no owner of a key, so it forwards requests and keeps hints. */
-    private static final String FOUR = Cluster.FIVE.replace("replicas: 5", "replicas: 4");
+    private static final int NODES = 4;
 
-    private static final String TWO =
-            Cluster.FIVE.replace("replicas: 5", "replicas: 2").replace("factor: 3", "factor: 2");
+    private static final String TWO = Cluster.ofNodes(2).replace("factor: 3", "factor: 2");
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final Tally tally = new Tally(Long.MAX_VALUE);
@@ -50,24 +49,21 @@ class MixedReleasesIT {
 
     @Test
     void storeServesWhileItsNodesAreUpgradedOneByOneAndLosesNothing() throws Exception {
-        Shell released = Shell.in(directory, release().built());
-        Path javaOptions = Files.createFile(directory.resolve("java-options"));
-        released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
-        try (Cluster cluster = Cluster.up(released, directory, FOUR);
-                StatorClient client = cluster.patientClient();
+        try (MixedStore store = new MixedStore(release(), directory, NODES);
+                StatorClient client = store.cluster().patientClient();
                 Crowd crowd = new Crowd(client, random)) {
+            Cluster cluster = store.cluster();
             PlainHttp http = new PlainHttp(cluster);
-            for (Cluster.Node node : cluster.nodes()) {
-                boolean isMixed = !node.name().equals(cluster.node(0).name());
-                if (isMixed && !release().hasPatches()) {
+            for (int node = 0; node < NODES; node++) {
+                if (node > 0 && !release().hasPatches()) {
                     assertRefusesPatches(http);
                 }
                 crowd.start(tally);
                 awaitOperations();
-                cluster.inProcess("stop", node.name()).orFail();
+                cluster.stop(node);
                 awaitOperations();
                 crowd.stop();
-                startUpgraded(cluster, node, javaOptions);
+                store.startUpgraded(node);
                 cluster.awaitFullReplication();
 
                 try (StatorClient upgraded = cluster.patientClientOf(cluster.node(0));
@@ -79,7 +75,7 @@ class MixedReleasesIT {
                         assertMergesPatches(upgraded, last);
                     }
                     assertThat(crowd.atLast(Map.of("first", upgraded, "last", last)))
-                            .as("after the upgrade of " + node.name())
+                            .as("after the upgrade of node " + node)
                             .isEmpty();
                 }
             }
@@ -195,22 +191,19 @@ class MixedReleasesIT {
     @Test
     @Tag("long")
     void lostDisksOfEitherVersionAreRefilledFromTheOther() throws Exception {
-        Shell released = Shell.in(directory, release().built());
-        Path javaOptions = Files.createFile(directory.resolve("java-options"));
-        released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
         Map<String, byte[]> written = new TreeMap<>();
-        try (Cluster cluster = Cluster.up(released, directory, Cluster.FIVE.replace("replicas: 5", "replicas: 3"))) {
+        try (MixedStore store = new MixedStore(release(), directory, 3)) {
+            Cluster cluster = store.cluster();
             putAndRead(cluster, written);
             cluster.awaitFullReplication();
             long bytes =
                     written.values().stream().mapToLong(value -> value.length).sum();
 
             cluster.stop(0);
-            startUpgraded(cluster, cluster.node(0), javaOptions, "--wipe");
+            store.startUpgraded(0, "--wipe");
             awaitRefill(cluster, 0, bytes);
             cluster.stop(1);
-            Files.writeString(javaOptions, "");
-            cluster.inProcess("start", cluster.node(1).name(), "--wipe").orFail();
+            store.startReleased(1, "--wipe");
             awaitRefill(cluster, 1, bytes);
 
             cluster.stop(2);
@@ -275,22 +268,6 @@ class MixedReleasesIT {
                 assertThat(americans.violations()).isEmpty();
                 assertThat(tally.notDone()).isEmpty();
             }
-        }
-    }
-
-    /** Java reads the file of options at each start, and the last class path counts. */
-    private void startUpgraded(Cluster cluster, Cluster.Node node, Path javaOptions, String... flags)
-            throws IOException {
-        try (var jars = Files.newDirectoryStream(Path.of("../cli/target/lib"), "stator-node-*.jar")) {
-            Path jar = jars.iterator().next().toRealPath();
-            Path loaded = directory.resolve(node.name() + ".classes");
-            Files.writeString(javaOptions, "-cp '" + jar + "' '-Xlog:class+load:file=" + loaded + "'");
-            String[] words =
-                    Stream.concat(Stream.of(node.name()), Stream.of(flags)).toArray(String[]::new);
-            cluster.inProcess("start", words).orFail();
-            assertThat(loaded)
-                    .content()
-                    .contains("NodeMain source: " + jar.toFile().toURI());
         }
     }
 

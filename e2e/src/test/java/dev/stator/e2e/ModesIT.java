@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,10 +1,9 @@
 package dev.stator.e2e;
 
+import dev.stator.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** Injects {@link Trouble} into one node after the other, never into two at once, and logs each fault. */
 final class Nemesis {
@@ -58,20 +57,20 @@ final class Nemesis {
             case STANDING_STILL -> {
                 cluster.signal(node, "STOP");
                 try {
-                    pause(seconds * 1_000);
+                    Thread.sleep(seconds * 1_000L);
                 } finally {
                     cluster.signal(node, "CONT");
                 }
             }
             case STOPPED -> {
                 cluster.stop(node);
-                pause(seconds * 1_000);
+                Thread.sleep(seconds * 1_000L);
                 cluster.start(node);
             }
             case CUT_OFF, UNREACHABLE -> {
                 wires.hold(node, kind == Trouble.UNREACHABLE);
                 try {
-                    pause(seconds * 1_000);
+                    Thread.sleep(seconds * 1_000L);
                 } finally {
                     wires.release(node);
                 }
@@ -79,18 +78,10 @@ final class Nemesis {
         }
         Eventually.await("readiness of node " + node + " after " + kind).until(() -> cluster.isReady(node));
         tell("the node is ready again");
-        pause(CALM_MILLIS);
+        Thread.sleep(CALM_MILLIS);
     }
 
     private void tell(String what) {
         System.out.printf("%6.1f s  %s%n", (System.nanoTime() - start) / 1e9, what);
-    }
-
-    /** Waits for this time. */
-    static void pause(int millis) throws InterruptedException {
-        boolean isOver = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
-        if (isOver) {
-            throw new IllegalStateException("the latch was counted down");
-        }
     }
 }

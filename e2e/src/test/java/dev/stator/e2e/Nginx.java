@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.Eventually;
 import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;

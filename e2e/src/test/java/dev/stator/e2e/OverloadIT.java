@@ -7,6 +7,7 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("alone")
 class OverloadIT {
-    private static final String THREE = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
+    private static final String THREE = Cluster.ofNodes(3);
     private static final int PUTS = 12_000;
     private static final int UNDER_WAY = 4_000;
 

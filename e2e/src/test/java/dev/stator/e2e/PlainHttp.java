@@ -33,6 +33,10 @@ final class PlainHttp {
         return send(request(node, key));
     }
 
+    Answer put(int node, String key, String value) throws InterruptedException {
+        return send(request(node, key).PUT(HttpRequest.BodyPublishers.ofString(value)));
+    }
+
     Answer patch(int node, String key, String writeId, String json) throws InterruptedException {
         return send(request(node, key)
                 .header("Content-Type", "application/merge-patch+json")

@@ -7,6 +7,7 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class PurgeIT {
     /** The store has few partitions, since a pass over all records pauses for a second after each partition. */
-    private static final String THREE =
-            Cluster.FIVE.replace("replicas: 5", "replicas: 3").replace("partitions: 64", "partitions: 16");
+    private static final String THREE = Cluster.ofNodes(3).replace("partitions: 64", "partitions: 16");
 
     private static final Map<String, String> SHORT =
             Map.of("STATOR_TOMBSTONE_MILLIS", "3000", "STATOR_SWEEP_MILLIS", "2000");

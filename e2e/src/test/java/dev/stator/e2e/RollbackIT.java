@@ -9,12 +9,11 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.FileTrees;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +41,13 @@ class RollbackIT {
             Path newer = directory.resolve("newer");
             putAll(user, "first");
             cluster.stop(BACK);
-            copy(disk, older);
+            FileTrees.copy(disk, older);
             cluster.start(BACK);
             putAll(user, "second");
-            awaitGossip(cluster);
+            cluster.awaitFullReplication();
+            cluster.awaitGossipOf(BACK);
             cluster.stop(BACK);
-            copy(disk, newer);
+            FileTrees.copy(disk, newer);
 
             replace(disk, older);
             Shell.Result start = cluster.inProcess("start", back.name());
@@ -103,7 +103,7 @@ class RollbackIT {
             for (Cluster.Node node : cluster.nodes()) {
                 Thread.sleep(22_000); // until the other nodes have stored the node's progress
                 cluster.inProcess("stop", node.name()).orFail();
-                copy(Path.of(node.data()), directory.resolve("copy-" + node.name()));
+                FileTrees.copy(Path.of(node.data()), directory.resolve("copy-" + node.name()));
                 cluster.inProcess("start", node.name()).orFail();
                 putAll(user, "then " + node.name());
             }
@@ -139,14 +139,6 @@ class RollbackIT {
                 assertAll(again.blocking(), "again");
             }
         }
-    }
-
-    /** Waits until the node has told the others how many writes it has synced. At rest, its messages are gossip. */
-    private static void awaitGossip(Cluster cluster) {
-        cluster.awaitFullReplication();
-        double before = cluster.metric(BACK, "stator_internode_total", "message_received");
-        Eventually.await("gossip")
-                .until(() -> cluster.metric(BACK, "stator_internode_total", "message_received") > before + 20);
     }
 
     private static void assertIsQuarantined(Cluster cluster) throws IOException {
@@ -190,14 +182,6 @@ class RollbackIT {
 
     private static void replace(Path disk, Path with) throws IOException {
         FileTrees.delete(disk);
-        copy(with, disk);
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
+        FileTrees.copy(with, disk);
     }
 }

@@ -2,6 +2,7 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.Eventually;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Runs commands against an S3 server, for the tests that extend this class. */

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScaleIT {
     @Test
     void addingReplacingAndRemovingNodesLosesNoWrite(@TempDir Path directory) throws Exception {
-        String three = Cluster.FIVE.replace("replicas: 5", "replicas: 3");
-        try (StoreUnderLoad store = new StoreUnderLoad(Cluster.up(directory, three), directory, 56)) {
+        try (StoreUnderLoad store = new StoreUnderLoad(Cluster.up(directory, Cluster.ofNodes(3)), directory, 56)) {
             store.changeNodes(new Tally());
 
             store.assertNothingIsLost();

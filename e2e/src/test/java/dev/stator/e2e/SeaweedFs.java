@@ -1,5 +1,6 @@
 package dev.stator.e2e;
 
+import dev.stator.testkit.Eventually;
 import dev.stator.testkit.TestPorts;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.stator.e2e;
 
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

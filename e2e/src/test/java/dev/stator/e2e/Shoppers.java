@@ -1,6 +1,7 @@
 package dev.stator.e2e;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.client.StatorClient;
+import dev.stator.e2e.large.FileTrees;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,8 +23,8 @@ import java.util.concurrent.Callable;
  * A store, a {@link Crowd} of its users, and the faults and changes that it goes through while they work.
  *
  * <p>Each such method checks that its fault took place, and returns with all nodes running and all users stopped. It
- * records the users' operations in a {@link Tally} and does not judge them: {@link AvailabilityIT} demands that they
- * succeed, and the other tests only {@link #assertNothingIsLost}, which is true under any load.
+ * records the users' operations in a {@link Tally} and does not judge them: tests with the tag "alone" demand
+ * that they succeed, and the other tests only {@link #assertNothingIsLost}, which is true under any load.
  */
 final class StoreUnderLoad implements AutoCloseable {
     private static final int PHASE_OPERATIONS = 400;
@@ -120,6 +122,33 @@ final class StoreUnderLoad implements AutoCloseable {
         during(tally, () -> {
             tally.awaitSuccesses(PHASE_OPERATIONS);
             nemesis.strikeFor(Long.getLong("chaos.seconds", 0));
+        });
+    }
+
+    /** Starts a node on an older copy of its disk. It is quarantined for a while, and then the loss is accepted. */
+    void rollBackADisk(Tally tally) throws Exception {
+        Cluster.Node node = cluster.node(1);
+        Path disk = Path.of(node.data());
+        Path older = directory.resolve("older");
+        during(tally, () -> {
+            cluster.stop(1);
+            FileTrees.copy(disk, older);
+            cluster.start(1);
+            tally.awaitSuccesses(PHASE_OPERATIONS);
+        });
+        cluster.awaitFullReplication();
+        cluster.awaitGossipOf(1);
+        during(tally, () -> {
+            cluster.stop(1);
+            FileTrees.delete(disk);
+            Files.move(older, disk);
+            assertThat(cluster.inProcess("start", node.name()).err()).contains("in doubt");
+            tally.awaitSuccesses(PHASE_OPERATIONS);
+            assertThat(cluster.statusOf(1).has("inDoubt")).as("quarantine").isTrue();
+
+            cluster.stop(1);
+            cluster.inProcess("start", node.name(), "--accept-rollback").orFail();
+            tally.awaitSuccesses(PHASE_OPERATIONS);
         });
     }
 

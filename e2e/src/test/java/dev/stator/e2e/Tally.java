@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.client.ReadResult;
 import dev.stator.client.WriteResult;
+import dev.stator.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

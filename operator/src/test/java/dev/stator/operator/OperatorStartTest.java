@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.admin.PodNodes;
 import dev.stator.operator.fake.FakeCluster;
+import dev.stator.testkit.Eventually;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,10 +85,8 @@ class OperatorStartTest {
     }
 
     /** The start does not wait for all informers, so the last ones may follow the first status. */
-    private static void awaitReady(OperatorHealth health) throws InterruptedException {
-        while (!health.isReady()) {
-            Thread.sleep(10);
-        }
+    private static void awaitReady(OperatorHealth health) {
+        Eventually.await("readiness of the operator").pollInSameThread().until(health::isReady);
     }
 
     private void awaitStatus() {

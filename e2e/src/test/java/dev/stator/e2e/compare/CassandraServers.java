@@ -1,10 +1,10 @@
 package dev.stator.e2e.compare;
 
-import dev.stator.e2e.large.Commands;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.FileTrees;
 import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.Proc;
+import dev.stator.e2e.large.RunningCommands;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -36,10 +36,10 @@ final class CassandraServers implements Servers {
     private static final int PORTS_MAX = 1000;
 
     private final SystemSpec spec;
-    private final Commands commands;
+    private final RunningCommands commands;
     private final Path directory;
 
-    CassandraServers(SystemSpec spec, Commands commands, Path directory) {
+    CassandraServers(SystemSpec spec, RunningCommands commands, Path directory) {
         this.spec = spec;
         this.commands = commands;
         this.directory = directory;

@@ -1,11 +1,11 @@
 package dev.stator.e2e.compare;
 
-import dev.stator.e2e.large.Commands;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.Generator;
 import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.Pace;
 import dev.stator.e2e.large.Progress;
+import dev.stator.e2e.large.RunningCommands;
 import dev.stator.e2e.large.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ final class Contender {
     private final SystemSpec spec;
     private final DataSet data;
     private final Path directory;
-    private final Commands commands;
+    private final RunningCommands commands;
     private final Servers servers;
     private List<Long> pids = List.of();
     private @Nullable Client client;
@@ -42,7 +42,7 @@ final class Contender {
         this.spec = spec;
         this.data = data;
         this.directory = Files.createDirectories(parent.resolve(spec.name())).toRealPath();
-        this.commands = new Commands(directory, waiting);
+        this.commands = new RunningCommands(directory, waiting);
         this.servers = spec.isCassandra()
                 ? new CassandraServers(spec, commands, directory)
                 : new StatorServers(spec, data, commands, directory);
@@ -147,7 +147,7 @@ final class Contender {
 
     /** Stops the nodes if this run has started them, unless they are to be kept and are loaded. */
     void leave(boolean keeps) throws IOException {
-        Commands.kill(commands.close());
+        RunningCommands.kill(commands.close());
         if (isStartedHere && !(keeps && isLoaded)) {
             stop();
         } else if (!servers.processes().isEmpty()) {
@@ -159,7 +159,7 @@ final class Contender {
         List<ProcessHandle> processes = servers.processes();
         if (!processes.isEmpty()) {
             Progress.say("stopping %s", name());
-            Commands.terminate(processes);
+            RunningCommands.terminate(processes);
         }
     }
 

@@ -3,13 +3,13 @@ package dev.stator.e2e.compare;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
-import dev.stator.e2e.large.Commands;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.MeasuredStore;
 import dev.stator.e2e.large.Node;
 import dev.stator.e2e.large.Progress;
+import dev.stator.e2e.large.RunningCommands;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class StatorServers implements Servers {
 
     private final MeasuredStore store;
 
-    StatorServers(SystemSpec spec, DataSet data, Commands commands, Path directory) {
+    StatorServers(SystemSpec spec, DataSet data, RunningCommands commands, Path directory) {
         List<String> launcher = List.of(
                 "env",
                 "JAVA_HOME=" + spec.javaHome(),

@@ -2,7 +2,7 @@ package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,8 +3,8 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.e2e.Eventually;
 import dev.stator.e2e.SeaweedFs;
+import dev.stator.testkit.Eventually;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.stator.e2e.k8s;
 
-import dev.stator.e2e.Eventually;
 import dev.stator.e2e.SeaweedFs;
+import dev.stator.testkit.Eventually;
 
 /**
  * The bucket {@code backups} of a SeaweedFS in a namespace of its own. The pod gets {@code weed} from the PATH. That

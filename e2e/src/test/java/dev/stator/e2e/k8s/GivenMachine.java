@@ -1,8 +1,8 @@
 package dev.stator.e2e.k8s;
 
-import dev.stator.e2e.Eventually;
 import dev.stator.e2e.Shell;
 import dev.stator.e2e.large.FileTrees;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

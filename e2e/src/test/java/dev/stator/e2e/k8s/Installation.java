@@ -3,7 +3,7 @@ package dev.stator.e2e.k8s;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +52,12 @@ final class KubernetesStore {
 
     void apply() {
         kubectl.apply(manifest);
+    }
+
+    /** Changes a field of the only node pool, as {@code kubectl edit} does. */
+    void editPool(String field, String value) {
+        String patch = "[{\"op\": \"add\", \"path\": \"/spec/nodePools/0/" + field + "\", \"value\": " + value + "}]";
+        kubectl().run("patch", "kvs/cart", "--type=json", "-p", patch);
     }
 
     /** Merges fields into the resource's {@code spec}. */

@@ -3,6 +3,7 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,5 +38,26 @@ class PodAvailabilityIT {
         cart.awaitReady();
         assertThat(readyAfter).isLessThanOrEqualTo(Duration.ofMinutes(1));
         installed.deleteNamespaces("available");
+    }
+
+    @Test
+    @Tag("long")
+    void growingToFourPodsAndShrinkingFailsNoRequest(Installation installed) {
+        Kubectl kubectl = installed.openNamespace("scaled");
+        KubernetesStore cart = KubernetesStore.ready(kubectl, Readme.manifest(), installed.clientImage());
+        cart.client().put("first", "tea");
+        Load load = Load.unpaced(cart.client(), "scaled");
+
+        for (int pods : List.of(4, 3)) {
+            cart.editPool("replicas", String.valueOf(pods));
+            cart.awaitReady();
+            assertThat(cart.pods()).hasSize(pods);
+            load.awaitMore();
+        }
+        Load.Result result = load.stop();
+
+        assertThat(result.failedAttempts()).isEmpty();
+        load.assertReadable(result, cart.client());
+        installed.deleteNamespaces("scaled");
     }
 }

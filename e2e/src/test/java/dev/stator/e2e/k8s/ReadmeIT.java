@@ -2,7 +2,7 @@ package dev.stator.e2e.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

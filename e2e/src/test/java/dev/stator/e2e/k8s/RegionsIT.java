@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;

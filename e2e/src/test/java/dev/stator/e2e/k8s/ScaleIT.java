@@ -20,7 +20,7 @@ class ScaleIT {
         KubernetesStore cart = installed.smallStore();
         Load load = Load.paced(cart.client(), "scale");
 
-        edit(cart, "replicas", "5");
+        cart.editPool("replicas", "5");
         JsonNode members = cart.awaitReady().at("/status/members");
         assertThat(cart.pods()).hasSize(5);
         assertThat(members).hasSize(5);
@@ -28,7 +28,7 @@ class ScaleIT {
             assertThat(member.get("actualShare").asDouble()).isBetween(0.19, 0.21);
         }
 
-        edit(cart, "nodeOverrides", "[{\"ordinal\": 4, \"capacityWeight\": 200}]");
+        cart.editPool("nodeOverrides", "[{\"ordinal\": 4, \"capacityWeight\": 200}]");
         assertThat(cart.awaitReady().at("/status/members/4/actualShare").asDouble())
                 .isBetween(0.32, 0.34);
 
@@ -84,11 +84,5 @@ class ScaleIT {
         cart.patch("{stopped: false}");
         cart.awaitReady();
         assertThat(cart.client().getFrom("cart-std-0", "stopped")).containsExactly("kept");
-    }
-
-    /** Changes a field of the only node pool, as {@code kubectl edit} does. */
-    private static void edit(KubernetesStore cart, String field, String value) {
-        String patch = "[{\"op\": \"add\", \"path\": \"/spec/nodePools/0/" + field + "\", \"value\": " + value + "}]";
-        cart.kubectl().run("patch", "kvs/cart", "--type=json", "-p", patch);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.e2e.Eventually;
 import dev.stator.e2e.Release;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,7 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.e2e.Eventually;
+import dev.stator.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -12,7 +12,7 @@ public final class FileTrees {
     private FileTrees() {}
 
     /** Tables, blob files and jars never change, so the copy has hard links to them. */
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Path target = to.resolve(from.relativize(file));

@@ -27,7 +27,7 @@ public final class MeasuredStore {
     /** A pause between two compactions is shorter than this. */
     private static final Duration QUIET = Duration.ofSeconds(2);
 
-    private final Commands commands;
+    private final RunningCommands commands;
     private final List<String> launcher;
     private final IntFunction<String> manifestOfNodes;
     private final Path directory;
@@ -37,7 +37,7 @@ public final class MeasuredStore {
      * @param manifestOfNodes returns the manifest for a number of nodes
      */
     public MeasuredStore(
-            Commands commands, List<String> launcher, IntFunction<String> manifestOfNodes, Path directory) {
+            RunningCommands commands, List<String> launcher, IntFunction<String> manifestOfNodes, Path directory) {
         this.commands = commands;
         this.launcher = List.copyOf(launcher);
         this.manifestOfNodes = manifestOfNodes;

@@ -66,6 +66,33 @@ public final class Proc {
         return contains(file(pid, "cmdline"), path.toString());
     }
 
+    public static boolean isThere() {
+        return Files.exists(ROOT.resolve("self/cmdline"));
+    }
+
+    /** Returns the program and the arguments of a process. */
+    public static List<String> command(long pid) throws IOException {
+        return List.of(Files.readString(file(pid, "cmdline")).split("\0"));
+    }
+
+    public static Path workingDirectory(long pid) throws IOException {
+        return file(pid, "cwd").toRealPath();
+    }
+
+    /** Counts the established TCP connections that have this local port. */
+    public static long connectionsAt(int port) throws IOException {
+        String established = " *\\d+: \\w+:%04X \\w+:\\w+ 01 .*".formatted(port);
+        long connections = 0;
+        for (Path table : List.of(ROOT.resolve("net/tcp"), ROOT.resolve("net/tcp6"))) {
+            if (Files.exists(table)) { // the host may have no IPv6
+                connections += Files.readAllLines(table).stream()
+                        .filter(line -> line.matches(established))
+                        .count();
+            }
+        }
+        return connections;
+    }
+
     /** Returns the ids of a process's threads that have this text in their names. */
     public static List<String> threads(long pid, String text) throws IOException {
         try (Stream<Path> threads = Files.list(file(pid, "task"))) {

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for conditions, each for {@code limit} at most, and tells now and then what is missing. */
+/**
+ * Waits for conditions, each for {@code limit} at most, and tells now and then what is missing. The benchmarks are
+ * programs that run without the test kit, so this takes the place of its {@code Eventually}.
+ */
 public record Waiting(Duration limit) {
     private static final long POLL_MILLIS_MIN = 100;
     private static final long POLL_MILLIS_MAX = 1_000;

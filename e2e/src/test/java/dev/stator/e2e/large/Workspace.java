@@ -17,13 +17,13 @@ final class Workspace extends WorkDirectory {
     private final Run run;
     private final String job;
     private final List<MeasuredStore> stores = new ArrayList<>();
-    private final Commands commands;
+    private final RunningCommands commands;
 
     private Workspace(Run run, String job) throws IOException {
         super(newIn(run.directory(), job));
         this.run = run;
         this.job = job;
-        this.commands = new Commands(path(), run.waiting());
+        this.commands = new RunningCommands(path(), run.waiting());
     }
 
     static Workspace open(Run run, String job) throws IOException {
@@ -86,7 +86,7 @@ final class Workspace extends WorkDirectory {
         for (MeasuredStore store : stores) {
             parents.addAll(store.processes());
         }
-        Commands.kill(parents);
+        RunningCommands.kill(parents);
         if (!isKept()) {
             saveLogs();
         }

@@ -20,7 +20,7 @@ record Batch(List<Write> writes) implements Step {
             return;
         }
         story.expect("The status", answer.status(), 200);
-        List<Answer> results = Store.resultsOf(answer);
+        List<Answer> results = ModelStore.resultsOf(answer);
         for (int i = 0; i < plans.size(); i++) {
             plans.get(i).compare(results.get(2 * i));
             Reads.compareResult(story, plans.get(i).key(), results.get(2 * i + 1));

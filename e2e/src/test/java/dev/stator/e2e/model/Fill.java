@@ -20,8 +20,10 @@ record Fill(String prefix, int count, Lifetime lifetime) implements Step {
         }
         Answer answer = story.store.sendBatch(requests);
         story.note("put " + count + " keys that begin with " + prefix + ", lifetime " + lifetime);
-        List<Integer> statuses =
-                Store.resultsOf(answer).stream().map(Answer::status).distinct().toList();
+        List<Integer> statuses = ModelStore.resultsOf(answer).stream()
+                .map(Answer::status)
+                .distinct()
+                .toList();
         story.expect("The statuses", statuses, List.of(204));
     }
 }

@@ -12,7 +12,7 @@ import net.jqwik.api.state.Chain;
 class LastWriteWinsModelIT extends Stories {
     @BeforeContainer
     static void startStore() throws IOException {
-        start(CHECKOUT, Store.Conflicts.LAST_WRITE_WINS);
+        start(CHECKOUT, ModelStore.Conflicts.LAST_WRITE_WINS);
     }
 
     @Property(tries = 20)

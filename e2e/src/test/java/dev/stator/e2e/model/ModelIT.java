@@ -12,7 +12,7 @@ import net.jqwik.api.state.Chain;
 class ModelIT extends Stories {
     @BeforeContainer
     static void startStore() throws IOException {
-        start(CHECKOUT, Store.Conflicts.SIBLINGS);
+        start(CHECKOUT, ModelStore.Conflicts.SIBLINGS);
     }
 
     @Property(tries = 30)

@@ -38,7 +38,7 @@ final class PlannedWrite {
         if (write.isRetried()) {
             request = request.with("writeId", UUID.randomUUID().toString());
         }
-        if (story.store.conflicts == Store.Conflicts.LAST_WRITE_WINS) {
+        if (story.store.conflicts == ModelStore.Conflicts.LAST_WRITE_WINS) {
             covered = before.everything();
             if (request.op().equals("patch")) {
                 refusals.add(409);

@@ -60,7 +60,7 @@ final class Reads {
     /** Gets a key in a batch, whose result shows all that the model knows, and keeps the answer. */
     static Story.Kept compareKey(Story story, String key) {
         Answer batch = story.store.sendBatch(List.of(Request.of("get", key)));
-        return compareResult(story, key, Store.resultsOf(batch).get(0));
+        return compareResult(story, key, ModelStore.resultsOf(batch).get(0));
     }
 
     static Story.Kept compareResult(Story story, String key, Answer result) {

@@ -23,10 +23,10 @@ abstract class Stories {
     private static final int STEPS = 30;
     private static final String COMPARED = "compared with the model";
 
-    private static @Nullable Store store;
+    private static @Nullable ModelStore store;
 
-    static void start(Path checkout, Store.Conflicts conflicts) throws IOException {
-        store = new Store(checkout, conflicts);
+    static void start(Path checkout, ModelStore.Conflicts conflicts) throws IOException {
+        store = new ModelStore(checkout, conflicts);
     }
 
     @AfterContainer

@@ -39,7 +39,7 @@ final class Story {
 
     record Export(Path file, Snapshot snapshot) {}
 
-    final Store store;
+    final ModelStore store;
     final Calendar calendar;
     final Backups backups = new Backups();
     final List<Export> exports = new ArrayList<>();
@@ -50,7 +50,7 @@ final class Story {
     private final Map<String, List<Kept>> answers = new HashMap<>();
     private Optional<String> reasonToAbandon = Optional.empty();
 
-    Story(Store store, Calendar.Pace pace) {
+    Story(ModelStore store, Calendar.Pace pace) {
         this.store = store;
         this.name = store.clear();
         this.calendar = new Calendar(pace);

@@ -16,11 +16,11 @@ import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
+import dev.stator.testkit.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 
 /** Creates small values for the tests of this package. */
 final class TestRecords {
@@ -58,15 +58,12 @@ final class TestRecords {
 
     /** Returns once the blob files have no more garbage than the engine allows. */
     static void collectBlobs(RocksEngine engine) {
-        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         engine.blobs().steer(); // notices compactions of ranges
-        while (engine.blobs().steer()
-                || engine.property("rocksdb.num-running-compactions").orElseThrow() > 0) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("the collection of blobs does not end");
-            }
-            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
-        }
+        Eventually.await("the end of the collection of blobs")
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> !engine.blobs().steer()
+                        && engine.property("rocksdb.num-running-compactions").orElseThrow() == 0);
     }
 
     static RingState ring(long epoch) {

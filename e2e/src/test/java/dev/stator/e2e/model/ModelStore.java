@@ -1,13 +1,12 @@
 package dev.stator.e2e.model;
 
-import static org.awaitility.Awaitility.await;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.e2e.Cluster;
 import dev.stator.e2e.Shell;
 import dev.stator.e2e.large.Authority;
 import dev.stator.e2e.large.FileTrees;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
  * <p>Each write reaches all owners before its answer, so every answer follows from the steps before it. One of the
  * three nodes is not an owner of a key, and forwards its requests.
  */
-final class Store implements AutoCloseable {
+final class ModelStore implements AutoCloseable {
     enum Conflicts {
         SIBLINGS("Siblings"),
         LAST_WRITE_WINS("LastWriteWins");
@@ -66,7 +65,7 @@ final class Store implements AutoCloseable {
     private int requests;
 
     /** @param checkout a built checkout of this repository */
-    Store(Path checkout, Conflicts conflicts) throws IOException {
+    ModelStore(Path checkout, Conflicts conflicts) throws IOException {
         this.conflicts = conflicts;
         directory = Files.createTempDirectory("stator-model");
         program = new Program(checkout);
@@ -86,10 +85,8 @@ final class Store implements AutoCloseable {
 
     /** Deletes what the last story has left, and returns a name that no story has had. */
     String clear() {
-        await("an empty store")
+        Eventually.within(GUARD.toSeconds(), "an empty store")
                 .pollInSameThread()
-                .pollDelay(Duration.ZERO)
-                .atMost(GUARD)
                 .ignoreException(Story.TooSlow.class)
                 .untilAsserted(() -> list("").forEach(line ->
                         send(Request.of("delete", line.path("key").asText()))));
@@ -111,7 +108,7 @@ final class Store implements AutoCloseable {
         Answer answer = send(HttpRequest.newBuilder(URI.create(nextNode() + "/v1/batch"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
-        resultsOf(answer).forEach(Store::requireServed);
+        resultsOf(answer).forEach(ModelStore::requireServed);
         return answer;
     }
 

@@ -1,4 +1,4 @@
-package dev.stator.e2e;
+package dev.stator.testkit;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -8,7 +8,7 @@ import org.awaitility.core.ConditionFactory;
 /** Waits for conditions and answers. This is for slow machines, not for wrong answers. */
 public final class Eventually {
     /** Ends a test that hangs. A busy machine may take many times as long as an idle one. */
-    static final int GUARD_SECONDS = 300;
+    public static final int GUARD_SECONDS = 300;
 
     /** The guard on Kubernetes, whose pods share their processors with the whole cluster. */
     public static final int KUBERNETES_GUARD_SECONDS = 600;
@@ -16,12 +16,12 @@ public final class Eventually {
     private Eventually() {}
 
     /** Repeats a request, and returns the first answer of this type. */
-    static <T> T of(String what, Callable<T> asked, Class<? extends T> wanted) {
+    public static <T> T of(String what, Callable<T> asked, Class<? extends T> wanted) {
         return await(what).until(asked, wanted::isInstance);
     }
 
     /** Begins to wait for a condition, which is checked at once and then five times a second. */
-    static ConditionFactory await(String what) {
+    public static ConditionFactory await(String what) {
         return within(GUARD_SECONDS, what);
     }
 
@@ -38,7 +38,7 @@ public final class Eventually {
     }
 
     /** Begins to wait with a limit of its own. Only a test with the tag "alone" may choose one below the guard. */
-    static ConditionFactory within(long seconds, String what) {
+    public static ConditionFactory within(long seconds, String what) {
         return Awaitility.await(what)
                 .atMost(Duration.ofSeconds(seconds))
                 .pollDelay(Duration.ZERO)

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts commands, each with a log in one directory, and knows which of them still run. */
-public final class Commands {
+public final class RunningCommands {
     private static final long EXIT_SECONDS = 30;
 
     private final Path directory;
@@ -18,7 +18,7 @@ public final class Commands {
     private final List<Process> started = new ArrayList<>();
     private boolean isClosed;
 
-    public Commands(Path directory, Waiting waiting) {
+    public RunningCommands(Path directory, Waiting waiting) {
         this.directory = directory;
         this.waiting = waiting;
     }
