@@ -19,7 +19,7 @@ final class PurgeMutants {
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", "")
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: every member has drained", "purge by owners only")
-                    .foundBy(39)
+                    .foundBy(65)
                     .in("antientropy/PurgeDecision", "return drained >= agreed.sweep() + SWEEPS;", "return true;"),
             breaking("rule 14: all owners agree", "purge though an owner objects")
                     .foundBy(993)
@@ -40,7 +40,7 @@ final class PurgeMutants {
                             "                        == PurgeDecision.PURGE) {",
                             "                        != null) {"),
             breaking("rule 15: nothing older than 10 s arrives", "purge without message age")
-                    .foundBy(1824)
+                    .foundBy(1841)
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
                     .in("wire/RequestAge", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
             breaking("rule 14: each deletion is synced", "drained before the deletion's fsync")
@@ -66,7 +66,7 @@ final class PurgeMutants {
                             "long born = isNone(before) ? drain.adopted() : before.mark().born();",
                             "long born = drain.adopted();"),
             breaking("rule 14: a node keeps the sweep number that it adopted", "sweep number forgotten by a restart")
-                    .foundBy(65)
+                    .foundBy(318)
                     .among("PURGE_RACES")
                     .in(
                             "kernel/NotedSweep",

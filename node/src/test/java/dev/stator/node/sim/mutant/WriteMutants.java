@@ -21,7 +21,7 @@ final class WriteMutants {
                             "asksAsPlain ? settings.askQuorum() : 1;",
                             "asksAsPlain ? settings.readQuorum() : 1;"),
             breaking("§1: a plain put has seen what the answers know", "plain put sees its own record only")
-                    .foundBy(31)
+                    .foundBy(52)
                     .in(
                             "coordinator/WriteDecision",
                             "CausalContext.of(known).union(seenIn(seen, asked))",
@@ -58,7 +58,7 @@ final class WriteMutants {
                                     + " && !holds(write.condition(), asked.mergedWith(own).values())) {"
                                     + " return Optional.of(new ConditionFailed()); }\n        if (!here.isEmpty()) {"),
             breaking("rule 18: checked on the answers and the record", "condition on the stale record")
-                    .foundBy(6)
+                    .foundBy(22)
                     .in(
                             "coordinator/WriteDecision",
                             "if (!holds(write.condition(), all.at(now).values())) {",
@@ -89,7 +89,7 @@ final class WriteMutants {
             breaking(
                             "G7: unknown stays unknown until the write is acknowledged",
                             "unknown forgotten after the second attempt")
-                    .foundBy(11)
+                    .foundBy(30)
                     .in(
                             "coordinator/ForwardDecision",
                             "new Step.End(refusal != null ? refusal : rejection)",
@@ -97,7 +97,7 @@ final class WriteMutants {
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
-                    .foundBy(858)
+                    .foundBy(1962)
                     .among("REFUSALS")
                     .in(
                             "coordinator/ForwardDecision",
@@ -110,7 +110,7 @@ final class WriteMutants {
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
                             "} else if (now.isAfter(deadline) && !mayBeApplied) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
-                    .foundBy(12)
+                    .foundBy(41)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!presence.isCertain()) {",
@@ -122,7 +122,7 @@ final class WriteMutants {
                     .foundBy(1)
                     .in("coordinator/ReadBeforeWriteDecision", "|| attempt.askFirst();", ";"),
             breaking("G7: a repeated message is carried out once", "doubled forward is done twice")
-                    .foundBy(2)
+                    .foundBy(6)
                     .in(
                             "coordinator/Coordinator",
                             "if (!heard.add(new Heard(from, request.id()))) {",
