@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the owners that seem to be out of reach but not dead, if quorums are strict.
  * </ol>
  *
- * <p>{@link ForwardDecision} says which of them gets the write when. The first may start it only within a fifth of the
- * deadline. After silence for that fifth, another one gets it too, under the same identity. If no node takes the write
+ * <p>{@link ForwardDecision} says which of them gets the write when. A first attempt may start only within a fifth of
+ * the time that is left. After silence for that fifth, another node gets it too, under the same identity. If no node takes the write
  * since the rings of this node and of an owner differ, it begins anew a little later. No target gets the write once its
  * client has given up.
  */
@@ -56,7 +56,7 @@ final class ForwardOperation {
     private final Runnable again;
     private final ForwardDecision decision;
     private final Map<RequestId, Target> asked = new LinkedHashMap<>(2);
-    private final Clock.Ticks silentAt;
+    private Clock.Ticks silentAt; // of the latest first attempt
     private Timers.Timer timer = Timers.Timer.NONE;
     private @Nullable WriteOperation here; // this node's own attempt, as a fallback or for a nested patch
     private boolean haveRingsDiffered;
@@ -77,8 +77,7 @@ final class ForwardOperation {
         this.deadline = deadline;
         this.then = then;
         this.again = again;
-        Clock.Ticks now = context.clock.monotonic();
-        this.silentAt = now.plusMillis(Math.max(1, now.millisUntil(deadline) / SILENCE_DIVISOR));
+        this.silentAt = deadline;
         this.decision = decision(context, write);
     }
 
@@ -155,27 +154,33 @@ final class ForwardOperation {
     }
 
     void start() {
-        begin(decision.first());
+        take(decision.first());
     }
 
     /** This node is an owner and has answered NOT_ME. */
     void startAfter(Reply.Reason reason) {
-        begin(decision.firstAfter(new Target(context.self(), false), reason));
-    }
-
-    private void begin(Step first) {
-        take(first);
-        if (!ended) {
-            schedule(context.remainingMillis(silentAt));
-        }
+        take(decision.firstAfter(new Target(context.self(), false), reason));
     }
 
     private void take(Step step) {
+        if (ended) {
+            return;
+        }
         if (step instanceof Step.Send send) {
+            if (!send.isSecond()) {
+                awaitSilence();
+            }
             send(send);
         } else if (step instanceof Step.End end) {
             end(end.outcome());
         }
+    }
+
+    /** A node gets a fifth of its own, since it needs time to ask others, however late the nodes before it refused. */
+    private void awaitSilence() {
+        Clock.Ticks now = context.clock.monotonic();
+        silentAt = now.plusMillis(Math.max(1, now.millisUntil(deadline) / SILENCE_DIVISOR));
+        schedule(context.remainingMillis(silentAt));
     }
 
     private void send(Step.Send step) {
@@ -253,6 +258,7 @@ final class ForwardOperation {
     }
 
     private void schedule(long millis) {
+        timer.cancel();
         timer = context.timers.after(millis, this::silent);
     }
 

@@ -64,7 +64,7 @@ final class ReadOperation {
     private long ownReadMillis; // that a large value of this node may take beyond the hedge time
     private List<Described> described = List.of();
     private HintAnswers hints = HintAnswers.NOT_NEEDED;
-    private int failures; // of owners, in this round
+    private int failures; // of owners in reach, in this round
     private boolean answered;
     private boolean hintIsBeingRead;
     private int round;
@@ -185,7 +185,7 @@ final class ReadOperation {
             @Override
             public void failed(String reason) {
                 if (thisRound == round) {
-                    askOneMore();
+                    askInPlaceOf(context.self());
                 }
             }
         };
@@ -274,7 +274,7 @@ final class ReadOperation {
                 context.ringWaiters.await(route.view(), restart);
             }
         } else {
-            askOneMore();
+            askInPlaceOf(from);
         }
     }
 
@@ -298,8 +298,9 @@ final class ReadOperation {
         }
     }
 
-    private void askOneMore() {
-        failures++;
+    /** An owner out of reach is not awaited, so its refusal must not end the wait for another one. */
+    private void askInPlaceOf(DiskId failed) {
+        failures += route.view().isReachable(failed) ? 1 : 0;
         askMore(1);
         finishIfEnough();
     }

@@ -18,6 +18,7 @@ import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.KeyState;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,6 +161,41 @@ class FullOwnersStoriesTest {
         assertThat(listed("A")).containsExactly("v");
         story.node("A").written(delete("d"));
         assertThat(story.node("A").values()).isEmpty();
+    }
+
+    @Test
+    void refusalsOfOwnersOutOfReachDoNotEndTheWaitForAnother() {
+        Story five = Story.of(5, 2, 4, "A", "B", "C", "D", "E", "F", "G");
+        five.disk(DiskState.FULL, "A", "B", "C", "D", "E");
+        five.node("A").cannotReach("D", "E", "F");
+        five.node("D").readsFail = true;
+        five.node("E").readsFail = true;
+        five.hold("C", "A");
+
+        List<ReadOutcome> outcomes = five.node("A").startGet(KEY);
+        five.release();
+
+        assertThat(outcomes).containsExactly(new ReadOutcome.Answer(KeyState.EMPTY));
+    }
+
+    @Test
+    void ownerAfterALateRefusalHasTimeToAskTheOthers() {
+        List<Integer> startByMillis = new ArrayList<>();
+        story.onTheWay(message -> {
+            if (message instanceof Request.Forward forward) {
+                startByMillis.add(forward.startByMillis());
+            }
+            return message;
+        });
+        story.node("A").fillsUp();
+        story.hold("A", "F");
+
+        List<WriteOutcome> outcomes = story.node("F").start(put("v"));
+        story.pass(990);
+        story.release();
+
+        assertThat(startByMillis).containsExactly(1_000, (5_000 - 990) / 5);
+        assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,6 +132,11 @@ public final class MemoryTables {
 
     /** Describes each leaf that is not the sum over the records of its arc. */
     public List<String> wrongLeaves(int partitions) {
+        return wrongLeaves(partitions, partition -> true);
+    }
+
+    /** @param isCounted whether the unknown leaves of a partition must have been counted again */
+    public List<String> wrongLeaves(int partitions, IntPredicate isCounted) {
         Map<Change.LeafId, LeafSum> counted = new HashMap<>();
         table(Table.RECORDS)
                 .forEach((key, record) ->
@@ -143,7 +149,8 @@ public final class MemoryTables {
         all.addAll(kept.keySet());
         for (Change.LeafId leaf : all) {
             LeafSum sum = counted.getOrDefault(leaf, LeafSum.ZERO);
-            if (!sum.equals(kept.getOrDefault(leaf, LeafSum.ZERO))) {
+            LeafSum stored = kept.getOrDefault(leaf, LeafSum.ZERO);
+            if (!sum.equals(stored) && (!stored.isUnknown() || isCounted.test(leaf.partition()))) {
                 wrong.add(leaf + " is " + kept.get(leaf) + ", its records make " + sum);
             }
         }

@@ -13,6 +13,7 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions within a bound,
@@ -61,7 +62,9 @@ final class Convergence {
                     differences.add(node + " has a damaged record of " + key);
                 }
             }
-            for (String wrong : node.disk().applied().wrongLeaves(partitions)) {
+            IntPredicate isOwned = // a node drops any other partition before it is filled with it again
+                    partition -> cluster.ring().placement(partition).writers().contains(node.id());
+            for (String wrong : node.disk().applied().wrongLeaves(partitions, isOwned)) {
                 differences.add(node + ": " + wrong);
             }
         }

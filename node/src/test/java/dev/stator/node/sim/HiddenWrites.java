@@ -1,5 +1,6 @@
 package dev.stator.node.sim;
 
+import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
 import dev.stator.node.message.ReadOutcome;
@@ -23,12 +24,15 @@ import java.util.Set;
  * <ol>
  *   <li>A read knows it, where R+W>N.
  *   <li>A delete does not find that there is nothing to delete.
- *   <li>A put or delete without a context replaces it.
+ *   <li>A put or delete without a context replaces it, if its timeout leaves time for the answers.
  * </ol>
  */
 final class HiddenWrites implements Checker {
     /** After this time all nodes know that a disk is full, and hints for owners that were only slow are delivered. */
     private static final long KNOWN_NANOS = 4 * SECONDS;
+
+    /** A forwarded write is decided within a fifth of its time, and has asked fallbacks and then owners by then. */
+    private static final int ROUND_TRIPS_MIN = 20;
 
     private record Hinted(Operation operation, UserWrite write) {}
 
@@ -67,13 +71,19 @@ final class HiddenWrites implements Checker {
         for (Version version : after.state().live()) {
             if (made.computeIfAbsent(key, any -> new HashSet<>()).add(version.dot())) {
                 registry.authorOf(version.sibling())
-                        .filter(UserWrite::isPlain)
+                        .filter(write ->
+                                write.isPlain() && write.tries().stream().allMatch(this::hasTime))
                         .ifPresent(write -> check(
                                 write.tries().get(0),
                                 after.state().known(),
                                 "a plain write replaces writes for full owners"));
             }
         }
+    }
+
+    /** A plain write does not wait for slow nodes (PROTOCOL §1). */
+    private boolean hasTime(Operation operation) {
+        return operation.timeoutMillis() * MILLIS >= ROUND_TRIPS_MIN * 2 * swarm.delayNanos;
     }
 
     private void check(Operation operation, DottedSet known, String promise) {

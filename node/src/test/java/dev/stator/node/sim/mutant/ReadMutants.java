@@ -12,7 +12,7 @@ final class ReadMutants {
                     .foundBy(38)
                     .in(
                             "coordinator/ReadOperation",
-                            "        } else {\n            askOneMore();\n        }\n    }\n\n    private void answer",
+                            "        } else {\n            askInPlaceOf(from);\n        }\n    }\n\n    private void answer",
                             "        } else {\n"
                                     + "            answer(from, KeyState.EMPTY);\n"
                                     + "        }\n"
@@ -22,7 +22,7 @@ final class ReadMutants {
                     .foundBy(30)
                     .in(
                             "coordinator/ReadOperation",
-                            "if (thisRound == round) {\n                    askOneMore();",
+                            "if (thisRound == round) {\n                    askInPlaceOf(context.self());",
                             "if (thisRound == round) {\n                    answer(context.self(), KeyState.EMPTY);"),
             breaking("rule 10: metadata counts only with its bytes", "other versions are not fetched")
                     .foundBy(3)
