@@ -3,6 +3,7 @@ package dev.stator.node.coordinator;
 import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
@@ -26,8 +27,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Admits clients' requests for the keys of one shard, or sheds them, and starts an operation for each (PROTOCOL §2).
@@ -50,7 +51,6 @@ public final class Coordinator {
     private final OperationContext context;
     private final Set<Heard> heard = new LinkedHashSet<>();
     private final BackgroundPace pace;
-    private BooleanSupplier hasOlderLink = () -> false;
 
     /**
      * @param ownReplica the replica of this shard. A node that coordinates during its own move keeps two records of a
@@ -80,9 +80,9 @@ public final class Coordinator {
         context.writeReport = to;
     }
 
-    /** {@code hasOlderLink} tells whether a linked store runs a release without patches (PROTOCOL rule 40). */
-    public void refusePatchesWhile(BooleanSupplier hasOlderLink) {
-        this.hasOlderLink = hasOlderLink;
+    /** {@code hasOlderLink} tells whether a linked store runs a release without a feature (PROTOCOL rule 40). */
+    public void refuseWhile(Predicate<Feature> hasOlderLink) {
+        context.hasOlderLink = hasOlderLink;
     }
 
     /** Brings a state, or a run of them, from a linked store to its owners. {@code then} may run inside the call. */
@@ -149,7 +149,7 @@ public final class Coordinator {
             then.accept(new WriteOutcome.NoPatches());
             return;
         }
-        if (request.isPatch() && hasOlderNodes(view)) {
+        if (context.hasOlderNodes(view, request.operation())) {
             then.accept(context.rejected(WriteOutcome.Why.OLDER_RELEASE));
             return;
         }
@@ -167,15 +167,6 @@ public final class Coordinator {
         };
         Clock.Ticks deadline = context.clock.monotonic().plusMillis(timeoutMillis);
         begin(write, client, deadline, done);
-    }
-
-    private boolean hasOlderNodes(ClusterView view) {
-        for (DiskId node : context.network.nodesWithoutPatches()) {
-            if (view.isAdmitted(node)) {
-                return true;
-            }
-        }
-        return hasOlderLink.getAsBoolean();
     }
 
     private void begin(ClientWrite write, Requester client, Clock.Ticks deadline, Consumer<WriteOutcome> done) {

@@ -4,6 +4,8 @@ import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Feature;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
@@ -32,6 +34,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -66,6 +69,7 @@ final class OperationContext {
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     Consumer<Key> writeReport = key -> {};
+    Predicate<Feature> hasOlderLink = feature -> false;
     private @Nullable ClusterView view;
 
     OperationContext(
@@ -141,6 +145,14 @@ final class OperationContext {
         } else {
             network.send(diskId, request);
         }
+    }
+
+    /** Does a member or a linked store run a release without this operation (PROTOCOL rule 40)? */
+    boolean hasOlderNodes(ClusterView now, Operation operation) {
+        Optional<Feature> feature = operation.feature();
+        return feature.isPresent()
+                && (network.nodesWithout(feature.get()).stream().anyMatch(now::isAdmitted)
+                        || hasOlderLink.test(feature.get()));
     }
 
     /** May owners lack writes of the key because their disks were full (PROTOCOL rule 36)? */

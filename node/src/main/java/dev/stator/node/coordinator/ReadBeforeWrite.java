@@ -1,7 +1,6 @@
 package dev.stator.node.coordinator;
 
 import dev.stator.node.handoff.HintAnswers;
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
@@ -10,6 +9,7 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.KeyState;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Key;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,7 @@ import java.util.Map;
  *   <li>If owners are slow, a write without a condition goes on with the answers that it has.
  * </ol>
  *
- * <p>A merge patch asks for the bytes too, since it keeps versions that this node may lack (rule 37). One in {@value
- * #PATCHES_PER_CLEANUP} asks all owners and waits for them until the hedge time, to drop field tombstones (rule 39).
+ * <p>A cleanup asks all owners, and waits for them until the hedge time (rule 39).
  */
 final class ReadBeforeWrite {
     /** The operation that asks. It stops the asking when it goes on. */
@@ -44,11 +43,10 @@ final class ReadBeforeWrite {
         void stale();
     }
 
-    private static final int PATCHES_PER_CLEANUP = 4;
-
     private final OperationContext context;
     private final Route route;
-    private final ClientWrite write;
+    private final Key key;
+    private final ReadPlan plan;
     private final Attempt attempt;
     private final ReadBeforeWriteDecision asked;
     private final Driver driver;
@@ -61,13 +59,15 @@ final class ReadBeforeWrite {
     ReadBeforeWrite(
             OperationContext context,
             Route route,
-            ClientWrite write,
+            Key key,
+            ReadPlan plan,
             Attempt attempt,
             ReadBeforeWriteDecision asked,
             Driver driver) {
         this.context = context;
         this.route = route;
-        this.write = write;
+        this.key = key;
+        this.plan = plan;
         this.attempt = attempt;
         this.asked = asked;
         this.driver = driver;
@@ -75,7 +75,7 @@ final class ReadBeforeWrite {
     }
 
     void start() {
-        context.searchHints(route, write.key(), write.isMergePatch(), untilStartBy() / 2, this::askOwners);
+        context.searchHints(route, key, plan.needsValues(), untilStartBy() / 2, this::askOwners);
     }
 
     private void askOwners(HintAnswers hints) {
@@ -84,7 +84,7 @@ final class ReadBeforeWrite {
         }
         asked.addHints(hints, route.readers().contains(context.self()) ? List.of(context.self()) : List.of());
         notAsked = context.otherReaders(route);
-        boolean asksAll = isCleanup();
+        boolean asksAll = plan.isCleanup() && canAskAll();
         if (asksAll) {
             asked.askAll(notAsked.size());
         }
@@ -104,20 +104,13 @@ final class ReadBeforeWrite {
             context.telemetry.count(Telemetry.Counter.HEDGE);
             ask(notAsked.size());
             long half = untilStartBy() / 2; // after that time the key is not taken
-            boolean isPlain = write.condition().isNone(); // a condition needs its answers
-            long patience = context.patienceMillis(context.route(write.key()).view(), asking.values());
-            driver.after(isPlain ? Math.min(half, patience) : half, driver::asked);
+            long patience = context.patienceMillis(context.route(key).view(), asking.values());
+            driver.after(plan.needsQuorum() ? half : Math.min(half, patience), driver::asked);
         });
     }
 
-    /** The identity chooses these patches, since the record is not read yet. */
-    private boolean isCleanup() {
-        return write.isMergePatch()
-                && write.identity().bits() % PATCHES_PER_CLEANUP == 0
-                && !attempt.askFirst()
-                && route.placement().move().isEmpty()
-                && route.readers().contains(context.self())
-                && notAsked.stream().allMatch(route.view()::isReachable);
+    private boolean canAskAll() {
+        return route.placement().move().isEmpty() && notAsked.stream().allMatch(route.view()::isReachable);
     }
 
     private int farthestMillis() {
@@ -141,18 +134,18 @@ final class ReadBeforeWrite {
             asking.put(id, target);
             context.network.send(
                     target,
-                    write.isMergePatch()
-                            ? new Request.Read(id, route.fence(), write.key(), timeout, 0)
-                            : new Request.Ask(id, route.fence(), write.key(), timeout));
+                    plan.needsValues()
+                            ? new Request.Read(id, route.fence(), key, timeout, 0)
+                            : new Request.Ask(id, route.fence(), key, timeout));
         }
     }
 
     private void answered(DiskId from, Reply reply) {
         asking.remove(reply.id());
         if (reply instanceof Reply.State state
-                && (!write.isMergePatch() || state.state().isIntact())) {
+                && (!plan.needsValues() || state.state().isIntact())) {
             context.latency.add(context.clock.monotonic().nanosSince(begun));
-            if (write.isMergePatch() && !driver.holds(state.state())) {
+            if (plan.needsValues() && !driver.holds(state.state())) {
                 return;
             }
             asked.add(from, state.state());

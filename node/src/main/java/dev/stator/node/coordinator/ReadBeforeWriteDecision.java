@@ -1,11 +1,9 @@
 package dev.stator.node.coordinator;
 
 import dev.stator.node.handoff.HintAnswers;
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Reply;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
-import dev.stator.node.version.ShortContext;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import java.util.LinkedHashMap;
@@ -30,45 +28,9 @@ final class ReadBeforeWriteDecision {
     private @Nullable KeyState ownBefore;
     private int otherOwners = -1; // if all of them are asked
 
-    /**
-     * @param wanted how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition, or 0
-     */
+    /** @param wanted how many other owners must answer */
     ReadBeforeWriteDecision(int wanted) {
         this.wanted = wanted;
-    }
-
-    /** How many other owners a write asks, if this node coordinates it as an owner or as a fallback. */
-    static int othersToAsk(CoordinatorSettings settings, ClientWrite write, Attempt attempt, boolean isOwner) {
-        if (settings.keepsLastOnly() && write.condition().isNone() && !attempt.askFirst()) {
-            return 0;
-        }
-        boolean asksAsPlain = asksAsPlain(write, attempt);
-        int owners = asksAsPlain ? settings.askQuorum() : 1;
-        if (!write.condition().isNone()) {
-            owners = Math.max(settings.readQuorum(), Math.max(owners, settings.askQuorum()));
-        }
-        return isOwner ? owners - 1 : owners;
-    }
-
-    private static boolean asksAsPlain(ClientWrite write, Attempt attempt) {
-        return write.context().map(ShortContext::hasSummary).orElse(true)
-                || write.isDeleteUnseen()
-                || attempt.askFirst();
-    }
-
-    /** Does the write depend on what other nodes know? */
-    static boolean readsFirst(CoordinatorSettings settings, ClientWrite write, Attempt attempt) {
-        return !write.condition().isNone()
-                || (settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt));
-    }
-
-    /** Does a delete's context cover versions of an object that its coordinator has not seen (PROTOCOL rule 39)? */
-    static boolean mayLackFieldTombstones(ClientWrite write, KeyState own) {
-        return own.hasFields()
-                && write.isDelete()
-                && write.context()
-                        .filter(seen -> !own.known().containsAll(seen.dots()))
-                        .isPresent();
     }
 
     /**
@@ -141,7 +103,7 @@ final class ReadBeforeWriteDecision {
         return answers.size();
     }
 
-    /** All answers and the own record, merged. Answers have bytes only for a merge patch. */
+    /** All answers and the own record, merged. Answers have bytes only if the {@link ReadPlan} needs them. */
     KeyState mergedWith(KeyState own) {
         KeyState merged = own;
         for (KeyState answer : states()) {

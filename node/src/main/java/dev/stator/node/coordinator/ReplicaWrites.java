@@ -98,19 +98,19 @@ final class ReplicaWrites {
 
     /**
      * @param records the owner's records, or the hints of a fallback
-     * @param made the new write, whose bytes the others lack; null if they may lack any bytes
+     * @param toSend the state of the record, with the bytes that the others may lack
      */
-    void write(Records records, StoredRecord record, @Nullable WriteIdentity made) {
+    void write(Records records, StoredRecord record, KeyState toSend) {
         here = records;
         begin(record.state());
-        records.write(key, record, progress(made == null ? state : state.withBytesOnlyOf(made)));
+        records.write(key, record, progress(toSend));
     }
 
     /** The record has this state already. The acknowledgement waits for an fsync that begins now (PROTOCOL rule 9). */
-    void sync(Records records, KeyState current) {
+    void sync(Records records, KeyState current, KeyState toSend) {
         here = records;
         begin(current);
-        records.sync(progress(current));
+        records.sync(progress(toSend));
     }
 
     /** Brings a state to the present owners that was written under an earlier ring, here or nowhere yet. */

@@ -2,6 +2,7 @@ package dev.stator.node.coordinator;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.DottedSet;
@@ -59,7 +60,7 @@ sealed interface WriteDecision {
             ReadBeforeWriteDecision asked,
             long now,
             boolean isClockRight) {
-        if (write.isMergePatch()) {
+        if (write.operation() instanceof Operation.MergePatch) {
             KeyState all = asked.mergedWith(own);
             DottedSet seen =
                     asked.ownBefore().map(asked::mergedWith).orElse(all).known();

@@ -10,7 +10,6 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
-import dev.stator.node.record.HeldBytes;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
 import dev.stator.node.version.CausalContext;
@@ -72,22 +71,47 @@ final class WriteOperation {
     private final Attempt attempt;
     private final RequesterCheck presence;
     private final Ending ending;
-    private final HeldBytes heldBytes;
+    private final WriteMemory memory;
     private final Runnable restart = this::start;
 
+    /** Decides which replies and records still matter. A newer ring may set it back, unless it is ENDED. */
     private Phase phase = Phase.ASKING;
-    private ReadBeforeWriteDecision asked = new ReadBeforeWriteDecision(0);
-    private Runnable stopAsking = () -> {};
-    private KeyState fetched = KeyState.EMPTY;
-    private Timers.Timer timer = Timers.Timer.NONE;
-    private @Nullable ReplicaWrites spread;
-    private @Nullable Made made;
-    private long objectBytes; // of the largest state that a merge patch has met; it takes room for them before it asks
-    private boolean mayBeApplied; // by this operation, or by an earlier attempt that an owner knows
-    private boolean hasAsked;
+
+    /** Whether reads ask this node under the present ring. If not, it coordinates as a fallback. */
     private boolean isOwner = true;
-    private boolean isLost; // the record is damaged, and no other owner can have it: the write replaces it
+
+    /** The records of an owner, or the hints of a fallback. It changes with {@link #isOwner}. */
     private Records records;
+
+    /** Whom the write asks under the present ring. */
+    private ReadPlan plan;
+
+    /** The answers of other nodes. A new object takes its place whenever they no longer count. */
+    private ReadBeforeWriteDecision asked = new ReadBeforeWriteDecision(0);
+
+    /** Whether other nodes were asked under the present ring. A write that has not asked may yet have to. */
+    private boolean hasAsked;
+
+    /** Makes the operation ignore the answers to its last questions. It may run any number of times. */
+    private Runnable stopAsking = () -> {};
+
+    /** The state of another node that knows this very write (PROTOCOL rule 12); empty until it is fetched. */
+    private KeyState fetched = KeyState.EMPTY;
+
+    /** Whether the record is damaged, and no other owner can have it. The write then replaces it. */
+    private boolean isLost;
+
+    /** The only timer. It ends the operation at the deadline, and may run something before. */
+    private Timers.Timer timer = Timers.Timer.NONE;
+
+    /** The decision; null until it is made. It is made once, and never changes. */
+    private @Nullable Made made;
+
+    /** Replicates {@link #made} under the present ring; null outside of SPREADING. */
+    private @Nullable ReplicaWrites spread;
+
+    /** Whether this operation or an earlier attempt may have applied the write. Once true, nothing refuses it. */
+    private boolean mayBeApplied;
 
     WriteOperation(OperationContext context, ClientWrite write, Requester requester, Attempt attempt, Ending ending) {
         this.context = context;
@@ -98,7 +122,8 @@ final class WriteOperation {
         this.deadline = attempt.deadline();
         this.records = context.records;
         this.ending = ending;
-        this.heldBytes = new HeldBytes(context.siblings);
+        this.memory = new WriteMemory(context.siblings, write);
+        this.plan = ReadPlan.of(context.settings, write, attempt, isOwner);
     }
 
     /** Starts the write, or goes on with it under a newer ring. */
@@ -127,17 +152,20 @@ final class WriteOperation {
             end(refusal, reluctance);
             return;
         }
-        if (write.isMergePatch() && !hasRoomForObject(objectBytes == 0 ? cachedIfLarge() : KeyState.EMPTY)) {
+        plan = ReadPlan.of(context.settings, write, attempt, isOwner);
+        ask(route);
+    }
+
+    private void ask(Route route) {
+        if (plan.needsValues() && !memory.holdsAnswers(records, key)) {
             awaitRoom(route);
             return;
         }
         phase = Phase.ASKING;
-        asked = new ReadBeforeWriteDecision(
-                ReadBeforeWriteDecision.othersToAsk(context.settings, write, attempt, isOwner));
+        asked = new ReadBeforeWriteDecision(plan.others());
         fetched = KeyState.EMPTY;
-        boolean needsHints =
-                context.isBehind(route, key) && ReadBeforeWriteDecision.readsFirst(context.settings, write, attempt);
-        if (asked.isEnough() && !needsHints && !write.isMergePatch()) { // a patch may ask to drop field tombstones
+        boolean needsHints = plan.readsFirst() && context.isBehind(route, key);
+        if (asked.isEnough() && !needsHints && !plan.isCleanup()) {
             takeKey(route);
         } else if (attempt.askFirst()) {
             wait(remaining(), () -> {});
@@ -155,14 +183,14 @@ final class WriteOperation {
         if (phase != Phase.ENDED && made == null) {
             phase = Phase.ENDED;
             forget();
-            heldBytes.giveBack();
+            memory.giveBack();
             context.ringWaiters.forget(restart);
         }
     }
 
     private void askOthers(Route route) {
         ReadBeforeWrite asking =
-                new ReadBeforeWrite(context, route, write, attempt, asked, new ReadBeforeWrite.Driver() {
+                new ReadBeforeWrite(context, route, key, plan, attempt, asked, new ReadBeforeWrite.Driver() {
                     @Override
                     public void after(long millis, Runnable then) {
                         WriteOperation.this.wait(millis, then);
@@ -175,7 +203,7 @@ final class WriteOperation {
 
                     @Override
                     public boolean holds(KeyState answer) {
-                        boolean hasRoom = hasRoomForObject(answer);
+                        boolean hasRoom = memory.holdsAnswer(answer);
                         if (!hasRoom) {
                             awaitRoom(route);
                         }
@@ -196,15 +224,28 @@ final class WriteOperation {
         forget();
         phase = Phase.TAKING;
         wait(remaining(), () -> {});
-        if (write.isMergePatch()) {
-            takeWhole(route, false);
+        take(route);
+    }
+
+    private void take(Route route) {
+        if (plan.needsValues()) {
+            records.takeWhole(key, taker(route));
         } else {
-            records.take(key, taker(route, false));
+            records.take(key, taker(route));
         }
     }
 
-    private RecordReader taker(Route route, boolean isWhole) {
-        return reader(route, Phase.TAKING, record -> decide(route, record, isWhole));
+    /** Takes the key again, since the new state has versions whose bytes the taken record lacks. */
+    private void takeWhole(Route route, StoredRecord taken) {
+        if (taken.state().isWhole()) {
+            throw new IllegalStateException(
+                    "bytes are missing from the whole record of a key; write=" + write.identity());
+        }
+        records.takeWhole(key, taker(route));
+    }
+
+    private RecordReader taker(Route route) {
+        return reader(route, Phase.TAKING, record -> decide(route, record));
     }
 
     private RecordReader reader(Route route, Phase during, Consumer<StoredRecord> then) {
@@ -225,7 +266,7 @@ final class WriteOperation {
 
             @Override
             public void damaged(String reason) {
-                isLost = isOwner && route.hasOneOwner() && write.condition().isNone();
+                isLost = isOwner && route.hasOneOwner() && !plan.needsQuorum();
                 if (isLost) {
                     found(StoredRecord.ABSENT);
                 } else {
@@ -235,7 +276,7 @@ final class WriteOperation {
         };
     }
 
-    private void decide(Route route, StoredRecord record, boolean isWhole) {
+    private void decide(Route route, StoredRecord record) {
         if (context.route(key).placement().version()
                 != route.placement().version()) { // the partition has begun or ended a move
             context.telemetry.count(Telemetry.Counter.STALE_EPOCH);
@@ -250,11 +291,8 @@ final class WriteOperation {
         } else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {
             end(null, Reply.Reason.LATE);
         } else if (!presence.isCertain()) {
-            Runnable again = () -> records.take(key, taker(route, false));
-            presence.check(again, () -> end(context.rejected(WriteOutcome.Why.LATE), null));
-        } else if (write.isMergePatch() && !record.state().isWhole()) {
-            takeWhole(route, isWhole);
-        } else if (!hasAsked && ReadBeforeWriteDecision.mayLackFieldTombstones(write, record.state())) {
+            presence.check(() -> take(route), () -> end(context.rejected(WriteOutcome.Why.LATE), null));
+        } else if (!hasAsked && ReadPlan.mayLackFieldTombstones(write, record.state())) {
             phase = Phase.ASKING;
             asked = new ReadBeforeWriteDecision(context.settings.askQuorum() - (isOwner ? 1 : 0));
             askOthers(route);
@@ -265,21 +303,21 @@ final class WriteOperation {
             WriteDecision decision = isLost && !write.isPatch()
                     ? new WriteDecision.NewVersion(write.context().orElse(CausalContext.EMPTY), List.of())
                     : WriteDecision.of(context.settings, write, own, isOwner, asked, wall, isClockRight);
-            follow(route, record, decision, isWhole);
+            follow(route, record, decision);
         }
     }
 
-    private void follow(Route route, StoredRecord record, WriteDecision decision, boolean isWhole) {
+    private void follow(Route route, StoredRecord record, WriteDecision decision) {
         if (decision instanceof WriteDecision.NewVersion version) {
             if (mayMakeVersion()) {
-                put(route, record, version, isWhole);
+                put(route, record, version);
             }
         } else if (decision instanceof WriteDecision.NewFields fields) {
             if (mayMakeVersion()) {
-                write(route, context.versioning.change(record, fields.change()), fields.remembered(), isWhole);
+                write(route, record, context.versioning.change(record, fields.change()), fields.remembered());
             }
         } else if (decision instanceof WriteDecision.SameWrite same) {
-            keep(route, record, record.state().merge(fetched), same.ack(), isWhole);
+            keep(route, record, record.state().merge(fetched), same.ack());
         } else if (decision instanceof WriteDecision.FetchSameWrite) {
             fetch(route);
         } else {
@@ -297,7 +335,7 @@ final class WriteOperation {
         return phase != Phase.ENDED;
     }
 
-    private void put(Route route, StoredRecord record, WriteDecision.NewVersion decided, boolean isWhole) {
+    private void put(Route route, StoredRecord record, WriteDecision.NewVersion decided) {
         Optional<KeyState.Put> put = attempt.askFirst()
                 ? context.versioning.putAgain(record, decided.context(), write, context.clock)
                 : Optional.of(context.versioning.put(record, decided.context(), write, context.clock));
@@ -305,78 +343,52 @@ final class WriteOperation {
             end(context.indeterminate(0), null);
             return;
         }
-        write(route, put.get(), decided.remembered(), isWhole);
+        write(route, record, put.get(), decided.remembered());
     }
 
-    private void write(Route route, KeyState.Put put, List<KnownWrite> remembered, boolean isWhole) {
+    private void write(Route route, StoredRecord record, KeyState.Put put, List<KnownWrite> remembered) {
         Dot dot = put.made().dot();
         KeyState next = put.state().remembering(remembered);
-        if (!hasRoomFor(next)) {
+        if (!memory.holdsSiblings(next)) {
             awaitRoom(route);
         } else if (next.isWhole()) {
             made = new Made(next, put.ack());
-            spread(route, made)
-                    .write(
-                            records,
-                            new StoredRecord(next, dot.actor()),
-                            write.isMergePatch() ? null : write.identity());
+            KeyState toSend = plan.needsValues() ? next : next.withBytesOnlyOf(write.identity());
+            spread(route, made).write(records, new StoredRecord(next, dot.actor()), toSend);
         } else {
-            takeWhole(route, isWhole);
+            takeWhole(route, record);
         }
     }
 
     /**
      * Adds no version. {@code state} becomes the record if it says more, and needs W disks before it is acknowledged.
      */
-    private void keep(Route route, StoredRecord record, KeyState state, CausalContext ack, boolean isWhole) {
-        if (!hasRoomFor(state)) {
+    private void keep(Route route, StoredRecord record, KeyState state, CausalContext ack) {
+        if (!memory.holdsSiblings(state)) {
             awaitRoom(route);
             return;
         }
         if (!state.isWhole()) {
-            takeWhole(route, isWhole);
+            takeWhole(route, record);
             return;
         }
         context.telemetry.count(Telemetry.Counter.SAME_WRITE);
         made = new Made(state, ack);
         if (record.keeps(state)) {
-            spread(route, made).sync(records, state);
+            spread(route, made).sync(records, state, state);
         } else {
             context.versioning.observe(record, state.known());
-            spread(route, made).write(records, record.withState(state), null);
+            spread(route, made).write(records, record.withState(state), state);
         }
     }
 
     /**
-     * Takes room for the siblings that stay beside the write, whose own value counts as a request body. They are in
-     * memory twice: as they were read, and as they are written.
-     */
-    private boolean hasRoomFor(KeyState state) {
-        return hasRoomFor(state.valueSize() - write.bytes().length);
-    }
-
-    /** Each answer to a merge patch has the whole object. Many writers of a large one would fill the heap with them. */
-    private boolean hasRoomForObject(KeyState state) {
-        objectBytes = Math.max(objectBytes, state.valueSize());
-        return hasRoomFor(objectBytes);
-    }
-
-    private KeyState cachedIfLarge() {
-        StoredRecord cached = records.cachedIfLarge(key);
-        return cached == null ? KeyState.EMPTY : cached.state();
-    }
-
-    private boolean hasRoomFor(long siblingBytes) {
-        return siblingBytes < Records.LARGE_BYTES || heldBytes.growTo(2 * siblingBytes);
-    }
-
-    /**
-     * A write is not refused for lack of room, since the client's own last write may still hold it. A merge patch asks
-     * again afterwards, since its answers have values.
+     * A write is not refused for lack of room, since the client's own last write may still hold it. A write whose
+     * answers have values asks again afterwards.
      */
     private void awaitRoom(Route route) {
-        heldBytes.giveBack();
-        if (write.isMergePatch()) {
+        memory.giveBack();
+        if (plan.needsValues()) {
             stopAsking.run();
             asked = new ReadBeforeWriteDecision(0);
             stopAsking = () -> {};
@@ -384,14 +396,6 @@ final class WriteOperation {
         } else {
             wait(ROOM_RETRY_MILLIS, () -> takeKey(route));
         }
-    }
-
-    private void takeWhole(Route route, boolean isWhole) {
-        if (isWhole) {
-            throw new IllegalStateException(
-                    "bytes are missing from the whole record of a key; write=" + write.identity());
-        }
-        records.takeWhole(key, taker(route, true));
     }
 
     private void fetch(Route route) {
@@ -409,7 +413,7 @@ final class WriteOperation {
             } else if (reply instanceof Reply.State state) {
                 fetched = state.state();
                 asked = new ReadBeforeWriteDecision(0); // what that owner knew is in what was fetched
-                records.take(key, taker(route, false));
+                take(route);
             } else if (reply.isStale()) {
                 awaitNewerRing(route);
             } else {
@@ -515,9 +519,9 @@ final class WriteOperation {
         spread = null; // it goes on alone, for owners that have not answered yet
         forget();
         if (last == null) {
-            heldBytes.giveBack();
+            memory.giveBack();
         } else {
-            last.whenStopped(heldBytes::giveBack);
+            last.whenStopped(memory::giveBack);
         }
         context.ringWaiters.forget(restart);
         if (mayBeApplied) {

@@ -201,7 +201,7 @@ public final class Shard {
                 calls,
                 new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
-        coordinator.refusePatchesWhile(links::isAnyWithoutPatches);
+        coordinator.refuseWhile(links::isAnyWithout);
         replica.reportHandoffs(links::handedOff);
     }
 

@@ -1,5 +1,6 @@
 package dev.stator.node.link;
 
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.message.LinkReply;
@@ -177,9 +178,10 @@ public final class Links {
         return key.partition(context.settings.partitions());
     }
 
-    /** Is a link up to a node that would show the fields of an object as siblings (PROTOCOL rule 40)? */
-    public boolean isAnyWithoutPatches() {
-        return context.links.values().stream().anyMatch(link -> link.isUp() && link.level() < LinkDetails.PATCH_LEVEL);
+    /** Is a link up to a node of a release without this feature (PROTOCOL rule 40)? */
+    public boolean isAnyWithout(Feature feature) {
+        int level = LinkDetails.levelOf(feature);
+        return context.links.values().stream().anyMatch(link -> link.isUp() && link.level() < level);
     }
 
     /** The hash of the ids of this store and all linked ones, paused ones too; 0 without links. */

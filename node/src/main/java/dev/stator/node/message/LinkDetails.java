@@ -16,8 +16,6 @@ public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Na
      */
     public static final int LEVEL = 3;
 
-    public static final int PATCH_LEVEL = 3;
-
     /** Stands for the details of a node of level 0, which tells none. */
     public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of());
 
@@ -26,6 +24,13 @@ public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Na
 
     public boolean isKnown() {
         return level > 0;
+    }
+
+    /** The level from which on a node has this feature. */
+    public static int levelOf(Feature feature) {
+        return switch (feature) {
+            case PATCHES -> 3;
+        };
     }
 
     public Optional<Named> linkTo(String clusterId) {

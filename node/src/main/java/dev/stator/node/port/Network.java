@@ -1,5 +1,6 @@
 package dev.stator.node.port;
 
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
 import java.util.Set;
@@ -20,8 +21,8 @@ public interface Network {
         return 0;
     }
 
-    /** The nodes that are known to run a release without patches (PROTOCOL rule 40), members or not. */
-    default Set<DiskId> nodesWithoutPatches() {
+    /** The nodes that are known to run a release without this feature (PROTOCOL rule 40), members or not. */
+    default Set<DiskId> nodesWithout(Feature feature) {
         return Set.of();
     }
 }

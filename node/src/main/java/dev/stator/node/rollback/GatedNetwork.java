@@ -1,5 +1,6 @@
 package dev.stator.node.rollback;
 
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.Reply;
@@ -52,8 +53,8 @@ public final class GatedNetwork {
             }
 
             @Override
-            public Set<DiskId> nodesWithoutPatches() {
-                return outside.nodesWithoutPatches();
+            public Set<DiskId> nodesWithout(Feature feature) {
+                return outside.nodesWithout(feature);
             }
         };
     }

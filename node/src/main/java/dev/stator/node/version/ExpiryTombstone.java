@@ -37,7 +37,7 @@ public final class ExpiryTombstone {
 
     /** The identity of the tombstone for the value with this dot. */
     public static WriteIdentity identity(Dot expired) {
-        return WriteIdentity.of("expiry of " + expired, Sibling.Kind.TOMBSTONE, 0, "");
+        return WriteIdentity.of("expiry of " + expired, Sibling.Kind.TOMBSTONE, 0, VersionType.NONE);
     }
 
     /** In a register it has the stamp that follows the value's directly: the same clock, and the next actor. */

@@ -42,7 +42,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
                 && CompactJson.members(text).values().stream().anyMatch(CompactJson::isObject);
     }
 
-    /** @param patch the version of a write of {@link FieldRole#MERGE_TYPE}, whose bytes are {@link CompactJson} */
+    /** @param patch the version of a merge patch, whose bytes are {@link CompactJson} */
     public static FieldChange merging(Sibling patch, Knowledge knowledge) {
         SortedMap<String, String> members = CompactJson.members(patch.text());
         FieldObject before = new FieldObject(knowledge.state().at(patch.time()));
@@ -56,7 +56,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
                 continue;
             }
             if (!old.role().isNamed()) {
-                if (old.role() == FieldRole.PATCH || !old.isValue() || old.expires() <= knowledge.expiredBy()) {
+                if (old.role().isPatch() || !old.isValue() || old.expires() <= knowledge.expiredBy()) {
                     replaced.add(version.dot());
                 }
                 continue;
@@ -90,7 +90,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
     }
 
     /**
-     * The versions of a write of {@link FieldRole#REPLACE_TYPE}: its own, and then its fields. Its bytes are {@link
+     * The versions of a whole object: its own, and then its fields. Its bytes are {@link
      * CompactJson} with the object in {@code value}, and milliseconds since 1970 in {@code fieldExpires}.
      */
     public static List<Sibling> versionsOf(Sibling write) {
@@ -151,7 +151,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
 
     /** The size of an object: its fields, and its bytes as JSON. */
     public record Size(int fields, int bytes) {
-        /** @param body the bytes of a write of {@link FieldRole#REPLACE_TYPE} */
+        /** @param body the bytes of a whole object */
         public static Size ofWholeObject(byte[] body) {
             String object = CompactJson.members(new String(body, StandardCharsets.UTF_8))
                     .getOrDefault("value", "");
@@ -200,20 +200,21 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
     }
 
     private static Sibling own(Sibling write, long expires) {
-        return value(write, write.contentType(), NO_BYTES, expires);
+        return value(write, write.type(), NO_BYTES, expires);
     }
 
     private static Sibling field(Sibling write, String name, String json, long expires) {
-        return value(write, FieldRole.FIELD.typeOf(name), json.getBytes(StandardCharsets.UTF_8), expires);
+        VersionType type = new VersionType(FieldRole.FIELD, name, 0);
+        return value(write, type, json.getBytes(StandardCharsets.UTF_8), expires);
     }
 
-    private static Sibling value(Sibling write, String type, byte[] bytes, long expires) {
-        String storedType = expires == Sibling.NEVER ? type : TtlParameter.added(type, expires - write.time());
-        return Sibling.value(write.identity(), write.time(), storedType, WriteIdentity.hash(bytes), bytes);
+    private static Sibling value(Sibling write, VersionType type, byte[] bytes, long expires) {
+        VersionType lasting = type.lasting(write.time(), expires);
+        return Sibling.value(write.identity(), write.time(), lasting, WriteIdentity.hash(bytes), bytes);
     }
 
     private static Sibling tombstone(FieldRole role, Sibling old) {
-        String type = role.typeOf(old.fieldName());
+        VersionType type = new VersionType(role, old.fieldName(), 0);
         long hash = WriteIdentity.hash(NO_BYTES);
         return new Sibling(Sibling.Kind.TOMBSTONE, old.identity(), old.time(), type, hash, 0, NO_BYTES);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class FieldObject {
-    private static final String CONTENT_TYPE = "application/json";
+    private static final VersionType JSON = VersionType.ofValue("application/json");
     private static final Comparator<Version> BY_TIME = Comparator.comparingLong(
                     (Version version) -> version.sibling().time())
             .thenComparing(Version::dot);
@@ -66,7 +66,7 @@ public final class FieldObject {
                 .reversed();
         for (Version version : state.live()) {
             Sibling sibling = version.sibling();
-            if (sibling.role() == FieldRole.PATCH && !outdatedPatches.contains(sibling.identity())) {
+            if (sibling.role().isPatch() && !outdatedPatches.contains(sibling.identity())) {
                 include(version);
             } else if (sibling.role() == FieldRole.FIELD) {
                 FieldWrite write = FieldWrite.of(sibling);
@@ -196,7 +196,7 @@ public final class FieldObject {
         json.int8('}');
         long hash = WriteIdentity.hash(identities.toByteArray());
         long time = Math.min(modified, expires - 1);
-        String type = expires == Sibling.NEVER ? CONTENT_TYPE : TtlParameter.added(CONTENT_TYPE, expires - time);
+        VersionType type = JSON.lasting(time, expires);
         byte[] bytes = isWhole ? json.array() : null;
         int size = json.length() + missingBytes;
         return Optional.of(new Version(

@@ -26,8 +26,7 @@ public final class Sibling {
     private final Kind kind;
     private final WriteIdentity identity;
     private final long time;
-    private final String storedType;
-    private final FieldRole role;
+    private final VersionType type;
     private final long expires;
     private final long contentHash;
     private final int size;
@@ -37,18 +36,17 @@ public final class Sibling {
     /**
      * @param time when a node took the write in, in milliseconds since 1970 by that node's clock. People and horizons
      *     use it. It replaces no version, and only chooses which concurrent value of a field is shown.
-     * @param storedType the content type, with a {@link TtlParameter} if the version expires
      * @param bytes the content, or null where it is left out
      */
     public Sibling(
             Kind kind,
             WriteIdentity identity,
             long time,
-            String storedType,
+            VersionType type,
             long contentHash,
             int size,
             byte @Nullable [] bytes) {
-        this(kind, identity, time, storedType, contentHash, size, bytes, 0);
+        this(kind, identity, time, type, contentHash, size, bytes, 0);
         if (bytes != null && bytes.length != size) {
             throw new IllegalArgumentException("size says " + size + ", there are " + bytes.length + " bytes");
         }
@@ -59,7 +57,7 @@ public final class Sibling {
             Kind kind,
             WriteIdentity identity,
             long time,
-            String storedType,
+            VersionType type,
             long contentHash,
             int size,
             byte @Nullable [] bytes,
@@ -67,22 +65,20 @@ public final class Sibling {
         this.kind = kind;
         this.identity = identity;
         this.time = time;
-        this.storedType = storedType;
-        this.role = FieldRole.of(storedType);
-        long ttl = TtlParameter.in(storedType);
-        this.expires = ttl == 0 ? NEVER : time + ttl;
+        this.type = type;
+        this.expires = type.ttlMillis() == 0 ? NEVER : time + type.ttlMillis();
         this.contentHash = contentHash;
         this.size = size;
         this.bytes = bytes;
         this.from = from;
     }
 
-    public static Sibling value(WriteIdentity identity, long time, String storedType, long contentHash, byte[] bytes) {
-        return new Sibling(Kind.VALUE, identity, time, storedType, contentHash, bytes.length, bytes);
+    public static Sibling value(WriteIdentity identity, long time, VersionType type, long contentHash, byte[] bytes) {
+        return new Sibling(Kind.VALUE, identity, time, type, contentHash, bytes.length, bytes);
     }
 
     public static Sibling tombstone(WriteIdentity identity, long time) {
-        return new Sibling(Kind.TOMBSTONE, identity, time, "", NO_BYTES_HASH, 0, NO_BYTES);
+        return new Sibling(Kind.TOMBSTONE, identity, time, VersionType.NONE, NO_BYTES_HASH, 0, NO_BYTES);
     }
 
     public Kind kind() {
@@ -101,28 +97,27 @@ public final class Sibling {
         return time;
     }
 
-    /** As the user gave it. */
-    public String contentType() {
-        return expires == NEVER ? storedType : TtlParameter.removed(storedType);
+    public VersionType type() {
+        return type;
     }
 
-    /** The content type, with a {@link TtlParameter} if the version expires. */
-    public String storedType() {
-        return storedType;
+    /** As the user gave it; empty for a part of an object. */
+    public String contentType() {
+        return type.role() == FieldRole.NONE ? type.label() : "";
     }
 
     public FieldRole role() {
-        return role;
+        return type.role();
     }
 
     /** The field that this version belongs to, if its role has a name. */
     public String fieldName() {
-        return role.nameIn(storedType);
+        return type.label();
     }
 
     /** What a field's name, dot and hashes take, roughly. It counts as value, since a key may have many fields. */
     public int fieldOverheadBytes() {
-        return role.isNamed() ? 48 + storedType.length() : 0;
+        return type.role().isNamed() ? 68 + type.label().length() : 0;
     }
 
     /** The moment from which this value counts as deleted (PROTOCOL rule 21), in milliseconds since 1970, or NEVER. */
@@ -185,9 +180,7 @@ public final class Sibling {
     }
 
     public Sibling withoutBytes() {
-        return bytes == null || size == 0
-                ? this
-                : new Sibling(kind, identity, time, storedType, contentHash, size, null);
+        return bytes == null || size == 0 ? this : new Sibling(kind, identity, time, type, contentHash, size, null);
     }
 
     boolean isPart() {
@@ -195,7 +188,7 @@ public final class Sibling {
     }
 
     Sibling apart() {
-        return isPart() ? new Sibling(kind, identity, time, storedType, contentHash, size, bytes()) : this;
+        return isPart() ? new Sibling(kind, identity, time, type, contentHash, size, bytes()) : this;
     }
 
     @Override
@@ -206,12 +199,12 @@ public final class Sibling {
                 && time == sibling.time
                 && contentHash == sibling.contentHash
                 && size == sibling.size
-                && storedType.equals(sibling.storedType);
+                && type.equals(sibling.type);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(identity, contentHash, time, storedType);
+        return Objects.hash(identity, contentHash, time, type);
     }
 
     @Override

@@ -101,7 +101,7 @@ public final class StateCodec {
         writeDot(version.dot(), sink);
         sink.int8((sibling.isValue() ? VALUE : 0) | (sibling.hasBytes() ? BYTES : 0));
         sink.int64(sibling.identity().bits()).varint(sibling.time()).int64(sibling.contentHash());
-        sink.text(sibling.storedType()).varint(sibling.size());
+        sink.text(StoredType.of(sibling.type())).varint(sibling.size());
         if (sibling.hasBytes()) {
             sibling.writeBytes(sink);
         }
@@ -113,7 +113,7 @@ public final class StateCodec {
         WriteIdentity write = new WriteIdentity(source.int64());
         long time = source.varint();
         long contentHash = source.int64();
-        String storedType = source.text(source.remaining());
+        VersionType type = StoredType.parse(source.text(source.remaining()));
         int size = source.count(Integer.MAX_VALUE);
         Sibling.Kind kind = (flags & VALUE) != 0 ? Sibling.Kind.VALUE : Sibling.Kind.TOMBSTONE;
         byte[] bytes = null;
@@ -123,7 +123,7 @@ public final class StateCodec {
             from = isLent ? source.skip(size) : 0;
             bytes = isLent ? source.array() : source.raw(size);
         }
-        return new Version(dot, new Sibling(kind, write, time, storedType, contentHash, size, bytes, from));
+        return new Version(dot, new Sibling(kind, write, time, type, contentHash, size, bytes, from));
     }
 
     static void writeDot(Dot dot, ByteSink sink) {

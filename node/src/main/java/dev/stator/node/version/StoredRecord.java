@@ -83,8 +83,8 @@ public record StoredRecord(KeyState state, @Nullable Actor localActor, Mark mark
         int expected =
                 64 + 40 * state.known().entries().size() + 48 * state.recent().size();
         for (Version version : state.live()) {
-            expected += 80
-                    + version.sibling().storedType().length()
+            expected += 112
+                    + version.sibling().type().label().length()
                     + version.sibling().size();
         }
         return expected;

@@ -11,9 +11,9 @@ import org.apache.commons.codec.digest.MurmurHash3;
  */
 public record WriteIdentity(long bits) implements Comparable<WriteIdentity> {
 
-    public static WriteIdentity of(String writeId, Sibling.Kind kind, long contentHash, String contentType) {
-        String text =
-                writeId.length() + ":" + writeId + ':' + kind + ':' + Long.toHexString(contentHash) + ':' + contentType;
+    public static WriteIdentity of(String writeId, Sibling.Kind kind, long contentHash, VersionType type) {
+        String text = writeId.length() + ":" + writeId + ':' + kind + ':' + Long.toHexString(contentHash) + ':'
+                + StoredType.of(type);
         return new WriteIdentity(hash(text.getBytes(StandardCharsets.UTF_8)));
     }
 

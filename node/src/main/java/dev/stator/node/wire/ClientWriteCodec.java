@@ -2,6 +2,7 @@ package dev.stator.node.wire;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
@@ -9,7 +10,8 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.MalformedBytesException;
-import dev.stator.node.version.Sibling;
+import dev.stator.node.version.StoredType;
+import dev.stator.node.version.VersionType;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.util.List;
@@ -21,7 +23,6 @@ final class ClientWriteCodec {
     private static final int CONTENT_TYPE_MAX_BYTES = 1024;
 
     // A value's code is its index in these lists: append only.
-    private static final List<Sibling.Kind> KINDS = List.of(Sibling.Kind.VALUE, Sibling.Kind.TOMBSTONE);
     private static final List<Condition.Test> TESTS =
             List.of(Condition.Test.NONE, Condition.Test.MATCH, Condition.Test.NONE_MATCH);
     private static final List<WriteOutcome.Why> WHYS = List.of(
@@ -34,7 +35,9 @@ final class ClientWriteCodec {
             WriteOutcome.Why.NOT_READY,
             WriteOutcome.Why.OLDER_RELEASE);
 
-    /** In place of the code of a kind. An older release cannot read it, and so never takes a patch for a put. */
+    // An older release cannot read a later code, and so never takes one operation for another.
+    private static final int PUT = 0;
+    private static final int DELETE = 1;
     private static final int PATCH = 2;
 
     private static final int WRITTEN = 0;
@@ -50,8 +53,8 @@ final class ClientWriteCodec {
     private ClientWriteCodec() {}
 
     static void writeWrite(ClientWrite write, ByteSink sink) {
-        sink.sized(write.key().bytes()).int8(write.isPatch() ? PATCH : KINDS.indexOf(write.kind()));
-        sink.text(write.contentType());
+        sink.sized(write.key().bytes()).int8(codeOf(write.operation()));
+        sink.text(StoredType.of(write.type()));
         sink.int64(write.contentHash()).int64(write.identity().bits());
         sink.flag(write.context().isPresent());
         write.context().ifPresent(context -> ContextToken.writeContext(context, sink));
@@ -66,11 +69,8 @@ final class ClientWriteCodec {
     static ClientWrite readWrite(ByteSource source) {
         Key key = MessageCodec.readKey(source);
         int code = source.int8();
-        String contentType = source.text(CONTENT_TYPE_MAX_BYTES);
-        if (code > PATCH || FieldRole.of(contentType) != (code == PATCH ? FieldRole.PATCH : FieldRole.NONE)) {
-            throw new MalformedBytesException("no write of kind " + code + " has this content type");
-        }
-        Sibling.Kind kind = code == PATCH ? Sibling.Kind.VALUE : KINDS.get(code);
+        VersionType type = StoredType.parse(source.text(CONTENT_TYPE_MAX_BYTES));
+        Operation operation = operationOf(code, type);
         long contentHash = source.int64();
         WriteIdentity write = new WriteIdentity(source.int64());
         Optional<CausalContext> context =
@@ -78,7 +78,36 @@ final class ClientWriteCodec {
         Condition condition = readCondition(source);
         long takenIn = source.varint();
         byte[] bytes = source.sized(Integer.MAX_VALUE);
-        return new ClientWrite(key, kind, contentType, bytes, contentHash, write, context, condition, takenIn);
+        return new ClientWrite(
+                key, operation, type.ttlMillis(), bytes, contentHash, write, context, condition, takenIn);
+    }
+
+    private static int codeOf(Operation operation) {
+        if (operation instanceof Operation.Put) {
+            return PUT;
+        } else if (operation instanceof Operation.Delete) {
+            return DELETE;
+        } else if (operation instanceof Operation.MergePatch || operation instanceof Operation.WholeObject) {
+            return PATCH;
+        }
+        throw new IllegalStateException("no such operation: " + operation);
+    }
+
+    private static Operation operationOf(int code, VersionType type) {
+        Operation operation =
+                switch (code) {
+                    case PUT -> new Operation.Put(type.label());
+                    case DELETE -> new Operation.Delete();
+                    case PATCH ->
+                        type.role() == FieldRole.WHOLE_OBJECT
+                                ? new Operation.WholeObject()
+                                : new Operation.MergePatch();
+                    default -> throw new MalformedBytesException("no write of code " + code);
+                };
+        if (!operation.type().equals(type.withTtl(0))) {
+            throw new MalformedBytesException("no write of code " + code + " has this content type");
+        }
+        return operation;
     }
 
     private static Condition readCondition(ByteSource source) {

@@ -1,6 +1,7 @@
 package dev.stator.node.wire;
 
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Fence;
 import dev.stator.node.message.Gossip;
 import dev.stator.node.message.KeysRequest;
@@ -37,9 +38,6 @@ public final class MessageCodec {
      * it only what it reads.
      */
     static final int LEVEL = 6;
-
-    /** From this level on a node coordinates patches, and shows fields as one object. */
-    static final int PATCH_LEVEL = 6;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -155,8 +153,9 @@ public final class MessageCodec {
 
     /** The {@link #LEVEL} from which on a node reads this message. */
     static int levelOf(Message message) {
-        if (message instanceof Request.Forward forward && forward.write().isPatch()) {
-            return PATCH_LEVEL;
+        if (message instanceof Request.Forward forward
+                && forward.write().operation().feature().isPresent()) {
+            return levelOf(forward.write().operation().feature().get());
         }
         if (isFurtherRequest(message) || hasValuesSince(message)) {
             return 5;
@@ -171,6 +170,13 @@ public final class MessageCodec {
             return 2;
         }
         return message instanceof KeysRequest ? 1 : 0;
+    }
+
+    /** The {@link #LEVEL} from which on a node has this feature. */
+    static int levelOf(Feature feature) {
+        return switch (feature) {
+            case PATCHES -> 6;
+        };
     }
 
     private static boolean isFurtherRequest(Message message) {

@@ -1,5 +1,6 @@
 package dev.stator.node.wire;
 
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Request;
 import dev.stator.node.port.Network;
@@ -74,8 +75,10 @@ final class PeerConnections implements Network {
     }
 
     @Override
-    public Set<DiskId> nodesWithoutPatches() {
-        return internode.olderNodes().all(node -> internode.generations(node).others());
+    public Set<DiskId> nodesWithout(Feature feature) {
+        return internode
+                .olderNodes()
+                .without(feature, node -> internode.generations(node).others());
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
@@ -58,7 +59,7 @@ class PruneDecisionTest {
         KeyState state = KeyState.EMPTY;
         for (int i = 1; i <= actors; i++) {
             Sibling sibling =
-                    Sibling.value(new WriteIdentity(i), i, "text/plain", WriteIdentity.hash(new byte[0]), new byte[0]);
+                    Spelled.value(new WriteIdentity(i), i, "text/plain", WriteIdentity.hash(new byte[0]), new byte[0]);
             state = state.put(CausalContext.of(state), sibling, actor(i)).state();
         }
         return new StoredRecord(state, actor(2), mark);

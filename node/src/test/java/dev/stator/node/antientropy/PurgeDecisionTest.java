@@ -8,8 +8,8 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
-import dev.stator.node.version.TtlParameter;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
@@ -77,10 +77,10 @@ class PurgeDecisionTest {
             WriteIdentity write = new WriteIdentity(++id);
             long time = Long.parseLong(version.substring(1));
             boolean expires = version.startsWith("E");
-            String type = expires ? TtlParameter.added("text/plain", 1) : "text/plain";
+            String type = expires ? Spelled.withTtl("text/plain", 1) : "text/plain";
             Sibling sibling = version.startsWith("T")
                     ? Sibling.tombstone(write, time)
-                    : Sibling.value(
+                    : Spelled.value(
                             write, expires ? time - 1 : time, type, WriteIdentity.hash(new byte[0]), new byte[0]);
             state = state.put(CausalContext.EMPTY, sibling, ACTOR).state();
         }

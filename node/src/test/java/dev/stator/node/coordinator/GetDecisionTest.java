@@ -7,6 +7,7 @@ import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import java.nio.charset.StandardCharsets;
@@ -77,6 +78,6 @@ class GetDecisionTest {
     private static Sibling sibling(String value, long time) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         long hash = WriteIdentity.hash(bytes);
-        return Sibling.value(WriteIdentity.of(value, Sibling.Kind.VALUE, hash, "t"), time, "t", hash, bytes);
+        return Spelled.value(Spelled.identity(value, Sibling.Kind.VALUE, hash, "t"), time, "t", hash, bytes);
     }
 }

@@ -9,10 +9,11 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.FieldChange;
-import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
+import dev.stator.node.version.StoredType;
+import dev.stator.node.version.VersionType;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.util.List;
@@ -80,7 +81,13 @@ class WriteDecisionTest {
     void keyThatAnImportWritesTakesTheSiblingsOfMergedReplicas() {
         String type = "t;stator-import=incomplete";
         Sibling marked = new Sibling(
-                Sibling.Kind.VALUE, WriteIdentity.of("first", Sibling.Kind.VALUE, 0, type), 1, type, 0, 0, null);
+                Sibling.Kind.VALUE,
+                Spelled.identity("first", Sibling.Kind.VALUE, 0, type),
+                1,
+                StoredType.parse(type),
+                0,
+                0,
+                null);
         KeyState small = KeyState.EMPTY.put(CausalContext.EMPTY, marked, ACTOR).state();
         KeyState large = small;
 
@@ -132,8 +139,8 @@ class WriteDecisionTest {
         KeyState state = KeyState.EMPTY;
         WriteDecision decision = null;
         for (int i = 0; i < 10 && !(decision instanceof WriteDecision.TooManySiblings); i++) {
-            Sibling patch = write(FieldRole.MERGE_TYPE, "{\"x\":1}", CausalContext.EMPTY)
-                    .sibling(0);
+            Sibling patch =
+                    write(Spelled.MERGE_PATCH, "{\"x\":1}", CausalContext.EMPTY).sibling(0);
             KeyState.Put patched = FieldChange.merging(
                             patch, new FieldChange.Knowledge(state, state.known(), List.of(), 0))
                     .applied(ACTOR);
@@ -150,10 +157,10 @@ class WriteDecisionTest {
     @Test
     void fullKeyGivesUpExpiredWritesButNoLastingFieldOfThem() {
         String partly = "{\"value\":{\"gone\":1,\"stays\":1},\"fieldExpires\":{\"gone\":5}}";
-        KeyState state = applied(write(FieldRole.REPLACE_TYPE, partly, CausalContext.EMPTY), KeyState.EMPTY)
+        KeyState state = applied(write(Spelled.WHOLE_OBJECT, partly, CausalContext.EMPTY), KeyState.EMPTY)
                 .state();
         for (int i = 1; i < 100; i++) {
-            String type = TtlParameter.added(FieldRole.REPLACE_TYPE, 5);
+            String type = Spelled.withTtl(Spelled.WHOLE_OBJECT, 5);
             state = applied(write(type, "{\"value\":{\"f\":1}}", CausalContext.EMPTY), state)
                     .state();
         }
@@ -207,11 +214,11 @@ class WriteDecisionTest {
         String body = IntStream.range(0, fields)
                 .mapToObj(i -> '"' + name + i + "\":" + "1".repeat(valueBytes))
                 .collect(Collectors.joining(",", "{\"value\":{", "}}"));
-        return write(FieldRole.REPLACE_TYPE, body, context);
+        return write(Spelled.WHOLE_OBJECT, body, context);
     }
 
     private ClientWrite write(String type, String body, CausalContext context) {
-        return ClientWrite.put(KEY, type, body.getBytes(UTF_8), "id" + writes++, Optional.of(context), Condition.NONE);
+        return Spelled.write(KEY, type, body.getBytes(UTF_8), "id" + writes++, Optional.of(context), Condition.NONE);
     }
 
     private static WriteDecision decided(ClientWrite write, KeyState own) {
@@ -219,13 +226,14 @@ class WriteDecisionTest {
     }
 
     private static ClientWrite put(int number, CausalContext context) {
-        return ClientWrite.put(KEY, "t", new byte[0], "put " + number, Optional.of(context), Condition.NONE);
+        return Spelled.write(KEY, "t", new byte[0], "put " + number, Optional.of(context), Condition.NONE);
     }
 
     /** The value has only a size, and no bytes. */
     private static KeyState after(KeyState before, CausalContext context, int number, int bytes) {
-        WriteIdentity write = WriteIdentity.of("put " + number, Sibling.Kind.VALUE, number, "t");
-        Sibling sibling = new Sibling(Sibling.Kind.VALUE, write, 1_000 + number, "t", number, bytes, null);
+        WriteIdentity write = Spelled.identity("put " + number, Sibling.Kind.VALUE, number, "t");
+        Sibling sibling =
+                new Sibling(Sibling.Kind.VALUE, write, 1_000 + number, VersionType.ofValue("t"), number, bytes, null);
         return before.put(context, sibling, ACTOR).state();
     }
 }

@@ -13,7 +13,6 @@ import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
-import dev.stator.node.version.TtlParameter;
 import dev.stator.ring.Key;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -160,7 +159,7 @@ class BatchTest extends BothVersions {
         assertThat(batched)
                 .usingRecursiveComparison()
                 .isEqualTo(servers.gateway().writes().get(1).write());
-        assertThat(TtlParameter.in(batched.contentType())).isEqualTo(90_000);
+        assertThat(batched.ttlMillis()).isEqualTo(90_000);
         assertThat(batched.condition()).isNotEqualTo(Condition.NONE);
     }
 

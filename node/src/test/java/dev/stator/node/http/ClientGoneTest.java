@@ -11,6 +11,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.VersionType;
 import dev.stator.node.version.WriteIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class ClientGoneTest {
     @Test
     void exceptionWhileAnAnswerIsCreatedAffectsOnlyItsRequest() throws Exception {
         WriteIdentity write = new WriteIdentity(7);
-        Sibling withoutBytes = new Sibling(Sibling.Kind.VALUE, write, 1, "text/plain", 0, 4, null);
+        Sibling withoutBytes = new Sibling(Sibling.Kind.VALUE, write, 1, VersionType.ofValue("text/plain"), 0, 4, null);
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, withoutBytes, new Actor(1, 1))
                 .state();

@@ -12,9 +12,8 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.FieldChange;
-import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -44,7 +43,7 @@ class PatchTableTest extends BothVersions {
         assertThat(answer.statusCode()).isEqualTo(204);
         assertThat(header(answer, "stator-ignored")).isEmpty();
         assertThat(onlyWrite().bytes()).asString(UTF_8).isEqualTo(quoted("{'tea':2,'jam':null}"));
-        assertThat(onlyWrite().contentType()).isEqualTo(TtlParameter.added(FieldRole.MERGE_TYPE, 60_000));
+        assertThat(Spelled.typeOf(onlyWrite())).isEqualTo(Spelled.withTtl(Spelled.MERGE_PATCH, 60_000));
     }
 
     @ParameterizedTest
@@ -68,7 +67,7 @@ class PatchTableTest extends BothVersions {
         assertNotApplied(send(patch(MERGE, "{}").header("Stator-Context", context)), 400);
         send(patch(WHOLE, "{'value':{}}").header("Stator-Context", context));
 
-        assertThat(onlyWrite().contentType()).isEqualTo(FieldRole.REPLACE_TYPE);
+        assertThat(Spelled.typeOf(onlyWrite())).isEqualTo(Spelled.WHOLE_OBJECT);
         assertThat(onlyWrite().context()).contains(CausalContext.EMPTY);
     }
 
@@ -122,7 +121,7 @@ class PatchTableTest extends BothVersions {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FieldRole.MERGE_TYPE, "stator/field;name=\"tea\"", "stator/removed;name=\"tea\""})
+    @ValueSource(strings = {Spelled.MERGE_PATCH, "stator/field;name=\"tea\"", "stator/removed;name=\"tea\""})
     void putCannotWriteAField(String type) throws Exception {
         HttpRequest.Builder put = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString("{"));
 
@@ -131,8 +130,8 @@ class PatchTableTest extends BothVersions {
 
     @Test
     void getsListsAndBatchesShowOneObject() throws Exception {
-        KeyState state = patched(KeyState.EMPTY, TtlParameter.added(FieldRole.MERGE_TYPE, 1_000), "{'tea':2}");
-        state = patched(state, FieldRole.MERGE_TYPE, "{'jam':1}");
+        KeyState state = patched(KeyState.EMPTY, Spelled.withTtl(Spelled.MERGE_PATCH, 1_000), "{'tea':2}");
+        state = patched(state, Spelled.MERGE_PATCH, "{'jam':1}");
         Reply.KeyRecord listed = new Reply.KeyRecord(Key.of("cart"), state);
         servers.gateway().reads(state).lists(new KeysOutcome.Page(List.of(listed), Optional.empty()));
 
@@ -154,7 +153,7 @@ class PatchTableTest extends BothVersions {
 
     @Test
     void siblingsSayWhichOfThemIsTheObject() throws Exception {
-        KeyState state = patched(KeyState.EMPTY, FieldRole.MERGE_TYPE, "{'tea':2}")
+        KeyState state = patched(KeyState.EMPTY, Spelled.MERGE_PATCH, "{'tea':2}")
                 .put(CausalContext.EMPTY, ScriptedGateway.sibling("{}", "application/json"), new Actor(2, 1))
                 .state();
         servers.gateway().reads(state);

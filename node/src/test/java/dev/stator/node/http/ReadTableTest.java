@@ -13,7 +13,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.EntityTag;
 import dev.stator.node.version.KeyState;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -98,7 +98,7 @@ class ReadTableTest extends BothVersions {
 
     @Test
     void expiringVersionNamesTheFirstSecondWithoutIt() throws Exception {
-        KeyState state = holding("milk", TtlParameter.added("text/plain", 1_500));
+        KeyState state = holding("milk", Spelled.withTtl("text/plain", 1_500));
         servers.gateway().reads(state);
 
         HttpResponse<String> answer = get();
@@ -115,7 +115,7 @@ class ReadTableTest extends BothVersions {
 
     @Test
     void expiredVersionIsNotFoundUnderAnyCondition() throws Exception {
-        KeyState state = holding("milk", TtlParameter.added("text/plain", 1_500));
+        KeyState state = holding("milk", Spelled.withTtl("text/plain", 1_500));
         servers.gateway().reads(state.at(ScriptedGateway.TIME + 1_500));
 
         HttpResponse<String> answer =
@@ -131,7 +131,7 @@ class ReadTableTest extends BothVersions {
     @Test
     void severalVersionsNameTheirMoments() throws Exception {
         KeyState state = siblings("beer")
-                .put(CausalContext.EMPTY, sibling("milk", TtlParameter.added("text/plain", 1_500)), new Actor(2, 1))
+                .put(CausalContext.EMPTY, sibling("milk", Spelled.withTtl("text/plain", 1_500)), new Actor(2, 1))
                 .state();
         servers.gateway().reads(state);
 

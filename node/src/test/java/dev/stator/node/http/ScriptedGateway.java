@@ -11,6 +11,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ final class ScriptedGateway implements Gateway {
     static KeyState deleted() {
         KeyState before = holding("milk", "text/plain");
         byte[] nothing = {};
-        WriteIdentity write = WriteIdentity.of("gone", Sibling.Kind.TOMBSTONE, WriteIdentity.hash(nothing), "");
+        WriteIdentity write = Spelled.identity("gone", Sibling.Kind.TOMBSTONE, WriteIdentity.hash(nothing), "");
         return before.put(CausalContext.of(before), Sibling.tombstone(write, TIME), new Actor(1, 1))
                 .state();
     }
@@ -71,8 +72,8 @@ final class ScriptedGateway implements Gateway {
     static Sibling sibling(String value, String contentType) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         long hash = WriteIdentity.hash(bytes);
-        WriteIdentity write = WriteIdentity.of(value, Sibling.Kind.VALUE, hash, contentType);
-        return Sibling.value(write, TIME, contentType, hash, bytes);
+        WriteIdentity write = Spelled.identity(value, Sibling.Kind.VALUE, hash, contentType);
+        return Spelled.value(write, TIME, contentType, hash, bytes);
     }
 
     static WriteOutcome.Written written() {

@@ -13,7 +13,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.KeyState;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.net.http.HttpRequest;
@@ -45,7 +45,7 @@ class WriteTableTest extends BothVersions {
         ClientWrite write = onlyWrite();
         assertThat(write.key()).isEqualTo(KEY);
         assertThat(write.bytes()).asString().isEqualTo("milk");
-        assertThat(write.contentType()).isEqualTo("text/x; a=b");
+        assertThat(Spelled.typeOf(write)).isEqualTo("text/x; a=b");
         assertThat(write.context()).as("a plain put has no context").isEmpty();
         assertThat(write.condition()).isEqualTo(Condition.NONE);
     }
@@ -54,7 +54,7 @@ class WriteTableTest extends BothVersions {
     void valueWithoutATypeIsAnOctetStream() throws Exception {
         put("milk");
 
-        assertThat(onlyWrite().contentType()).isEqualTo("application/octet-stream");
+        assertThat(Spelled.typeOf(onlyWrite())).isEqualTo("application/octet-stream");
     }
 
     @Test
@@ -148,7 +148,7 @@ class WriteTableTest extends BothVersions {
         "315360000s, 315360000000"
     })
     void lifetimeIsPartOfTheStoredTypeAndTheAnswerNamesItsEnd(String ttl, long millis) throws Exception {
-        String type = TtlParameter.added("text/plain", millis);
+        String type = Spelled.withTtl("text/plain", millis);
         KeyState state = holding("milk", type);
         WriteIdentity write = state.live().get(0).sibling().identity();
         servers.gateway().writes(new WriteOutcome.Written(CausalContext.of(state), write, 1, 2, 0, 2));
@@ -157,7 +157,7 @@ class WriteTableTest extends BothVersions {
                 put("milk", "Stator-Ttl", ttl, "Content-Type", "text/plain", "Stator-Write-Id", "milk");
 
         assertThat(answer.statusCode()).isEqualTo(204);
-        assertThat(onlyWrite().contentType()).isEqualTo(type);
+        assertThat(Spelled.typeOf(onlyWrite())).isEqualTo(type);
         Instant expires = Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(header(answer, "stator-expires")));
         assertThat(expires.toEpochMilli() - ScriptedGateway.TIME).isBetween(millis, millis + 999);
     }

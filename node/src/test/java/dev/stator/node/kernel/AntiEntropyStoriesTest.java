@@ -270,7 +270,7 @@ class AntiEntropyStoriesTest {
                 version.sibling().kind(),
                 version.sibling().identity(),
                 version.sibling().time(),
-                version.sibling().storedType(),
+                version.sibling().type(),
                 version.sibling().contentHash(),
                 4,
                 new byte[] {1, 2, 3, 4});

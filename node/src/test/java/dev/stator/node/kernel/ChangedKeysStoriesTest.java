@@ -11,6 +11,7 @@ import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RequestId;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -115,6 +116,6 @@ class ChangedKeysStoriesTest {
 
     private static ClientWrite put(String key, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        return ClientWrite.put(Key.of(key), "text/plain", bytes, key + value, Optional.empty(), Condition.NONE);
+        return Spelled.write(Key.of(key), "text/plain", bytes, key + value, Optional.empty(), Condition.NONE);
     }
 }

@@ -65,7 +65,7 @@ class DamagedOnTheWayTest {
                 was.kind(),
                 was.identity(),
                 was.time(),
-                was.storedType(),
+                was.type(),
                 was.contentHash(),
                 was.size(),
                 damaged(was.bytes()));
@@ -75,8 +75,8 @@ class DamagedOnTheWayTest {
     private static ClientWrite damaged(ClientWrite write) {
         return new ClientWrite(
                 write.key(),
-                write.kind(),
-                write.contentType(),
+                write.operation(),
+                write.ttlMillis(),
                 damaged(write.bytes()),
                 write.contentHash(),
                 write.identity(),

@@ -16,7 +16,7 @@ import dev.stator.node.port.Table;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -199,9 +199,9 @@ class ExpiryStoriesTest {
     }
 
     private static ClientWrite expiring(String value, Optional<CausalContext> context) {
-        return ClientWrite.put(
+        return Spelled.write(
                 KEY,
-                TtlParameter.added("text/plain", TTL_MILLIS),
+                Spelled.withTtl("text/plain", TTL_MILLIS),
                 value.getBytes(StandardCharsets.UTF_8),
                 "id-" + value,
                 context,

@@ -7,7 +7,6 @@ import static dev.stator.node.kernel.Story.put;
 import static dev.stator.node.kernel.Story.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.message.KeysOutcome;
@@ -19,6 +18,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,7 +240,7 @@ class FullOwnersStoriesTest {
         List<Key> keys = List.of(KEY, Key.of("b"), Key.of("c"), Key.of("d"), Key.of("e"));
         for (Key key : keys) {
             story.disk(keys.indexOf(key) < 2 ? DiskState.OK : DiskState.FULL, "A", "B", "C");
-            story.node("A").written(ClientWrite.put(key, "", new byte[1], "id", Optional.empty(), Condition.NONE));
+            story.node("A").written(Spelled.write(key, "", new byte[1], "id", Optional.empty(), Condition.NONE));
         }
 
         List<Key> listed = new ArrayList<>();

@@ -13,6 +13,7 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement.Phase;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ class ListingStoriesTest {
     private final Story story = Story.of(3, 2, 2, "1", "2", "3", "4");
 
     private static ClientWrite put(String key, String value) {
-        return ClientWrite.put(
+        return Spelled.write(
                 Key.of(key),
                 "text/plain",
                 value.getBytes(StandardCharsets.UTF_8),

@@ -11,7 +11,7 @@ import dev.stator.node.version.ExpiryTombstone;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +51,7 @@ class ObjectContextStoriesTest extends PatchStories {
     @Test
     void freshContextCoversAnObjectBesideHundredsOfExpiredFields() {
         a.written(patch("{'name':'Ada'}"));
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 1_000), fields(0, 200, "1")));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 1_000), fields(0, 200, "1")));
         KeyState onFullDisk = ExpiryTombstone.replacing(a.stored(), Sibling.NEVER - 1, new AgeLimits(0, 0));
 
         CausalContext seen = TOKENS.decode(Story.KEY, TOKENS.of(Story.KEY, onFullDisk));

@@ -16,6 +16,7 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -232,7 +233,7 @@ class OverloadStoriesTest {
 
     private Request.Write write(String key, int bytes, int timeoutMillis) {
         ClientWrite put =
-                ClientWrite.put(Key.of(key), "text/plain", new byte[bytes], key, Optional.empty(), Condition.NONE);
+                Spelled.write(Key.of(key), "text/plain", new byte[bytes], key, Optional.empty(), Condition.NONE);
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, put.sibling(1), new Actor(77 + requests, 1))
                 .state();

@@ -2,7 +2,6 @@ package dev.stator.node.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.port.Span;
@@ -10,7 +9,7 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.Mark;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PassStoriesTest {
     private static final List<String> OWNERS = List.of("a", "b", "c");
     private static final String LASTING = "text/plain";
-    private static final String EXPIRING = TtlParameter.added(LASTING, 1_000);
+    private static final String EXPIRING = Spelled.withTtl(LASTING, 1_000);
     private static final String NOTE = "antientropy.pass.0";
     private static final byte[] LARGE = new byte[512 << 10];
     private static final Mark AGREED = new Mark.OldTombstones(1, 5);
@@ -138,7 +137,7 @@ class PassStoriesTest {
 
     private void put(int keys, String type, byte[] value, String prefix) {
         for (int i = 0; i < keys; i++) {
-            a.start(ClientWrite.put(Key.of(prefix + i), type, value, "w", Optional.empty(), Condition.NONE));
+            a.start(Spelled.write(Key.of(prefix + i), type, value, "w", Optional.empty(), Condition.NONE));
         }
     }
 

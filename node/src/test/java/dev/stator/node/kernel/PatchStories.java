@@ -6,7 +6,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
-import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.Spelled;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -60,11 +60,11 @@ abstract class PatchStories {
     }
 
     ClientWrite patch(String json) {
-        return write(FieldRole.MERGE_TYPE, json);
+        return write(Spelled.MERGE_PATCH, json);
     }
 
     ClientWrite wholeObject(String json, CausalContext context) {
-        return write(FieldRole.REPLACE_TYPE, "{'value':" + json + "}", Optional.of(context));
+        return write(Spelled.WHOLE_OBJECT, "{'value':" + json + "}", Optional.of(context));
     }
 
     ClientWrite write(String type, String json) {
@@ -73,7 +73,7 @@ abstract class PatchStories {
 
     ClientWrite write(String type, String json, Optional<CausalContext> context) {
         byte[] bytes = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        return ClientWrite.put(Story.KEY, type, bytes, "id" + writes++, context, Condition.NONE);
+        return Spelled.write(Story.KEY, type, bytes, "id" + writes++, context, Condition.NONE);
     }
 
     static List<String> shown(Story.Node node) {

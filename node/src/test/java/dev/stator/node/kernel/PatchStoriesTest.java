@@ -11,10 +11,9 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
-import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -184,8 +183,8 @@ class PatchStoriesTest extends PatchStories {
 
     @Test
     void eachFieldExpiresByItselfAndARemovalDoesNotProlongTheObject() {
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'tea':1}"));
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 500_000), "{'jam':1,'egg':1}"));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 200_000), "{'tea':1}"));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 500_000), "{'jam':1,'egg':1}"));
 
         story.pass(300_000);
         a.written(patch("{'egg':null}"));
@@ -211,7 +210,7 @@ class PatchStoriesTest extends PatchStories {
     @Test
     void objectExpiresWithTheLastFieldThatARemovalLeaves() {
         a.written(patch("{'tea':1}"));
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'jam':1}"));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 200_000), "{'jam':1}"));
         a.written(patch("{'tea':null}"));
 
         story.pass(300_000);
@@ -223,7 +222,7 @@ class PatchStoriesTest extends PatchStories {
     void timeOfAnObjectDoesNotGoBackWhenItsLastPatchExpires() {
         a.written(patch("{'tea':1}"));
         story.pass(100_000);
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 200_000), "{'lock':1}"));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 200_000), "{'lock':1}"));
         long modified = b.got().values().get(0).sibling().time();
 
         story.pass(300_000);
@@ -234,11 +233,11 @@ class PatchStoriesTest extends PatchStories {
 
     @Test
     void wholeObjectExpiresWithItsTtlOrWithItsLastField() {
-        a.written(write(TtlParameter.added(FieldRole.REPLACE_TYPE, 200_000), "{'value':{'tea':1}}"));
+        a.written(write(Spelled.withTtl(Spelled.WHOLE_OBJECT, 200_000), "{'value':{'tea':1}}"));
         story.pass(300_000);
         List<String> afterTtl = shown(b);
 
-        a.written(write(FieldRole.REPLACE_TYPE, "{'value':{'tea':1},'fieldExpires':{'tea':1}}"));
+        a.written(write(Spelled.WHOLE_OBJECT, "{'value':{'tea':1},'fieldExpires':{'tea':1}}"));
         story.pass(1_000);
 
         assertThat(afterTtl).isEmpty();
@@ -275,7 +274,7 @@ class PatchStoriesTest extends PatchStories {
 
     @Test
     void nodeWithAWrongClockCountsTheExpiredFieldsThatItKeeps() {
-        a.written(write(TtlParameter.added(FieldRole.MERGE_TYPE, 1_000), fields(0, 1_000, "1")));
+        a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 1_000), fields(0, 1_000, "1")));
         story.pass(2_000);
         a.findsItsClockWrong();
 
@@ -287,7 +286,7 @@ class PatchStoriesTest extends PatchStories {
     void wholeObjectReplacesAValueAndMayExceedTheLimit() {
         a.written(put("plain"));
 
-        b.written(write(FieldRole.REPLACE_TYPE, "{'value':" + fields(0, 1_500, "1") + ",'fieldExpires':{'f0':1}}"));
+        b.written(write(Spelled.WHOLE_OBJECT, "{'value':" + fields(0, 1_500, "1") + ",'fieldExpires':{'f0':1}}"));
 
         assertThat(shown(a)).singleElement().asString().startsWith("{'f1':1,'f10':1,");
         assertThat(a.write(patch("{'f1':2}"))).isInstanceOf(WriteOutcome.Written.class);
@@ -339,7 +338,7 @@ class PatchStoriesTest extends PatchStories {
 
     @Test
     void patchIsRefusedWhileAMemberRunsAnOlderRelease() {
-        a.nodesWithoutPatches = Set.of(d.id);
+        a.olderNodes = Set.of(d.id);
         WriteOutcome refused = a.write(patch("{'tea':1}"));
         story.remove("d");
         a.see(story.ring(2, 1, List.of("a", "b", "c")));

@@ -6,7 +6,6 @@ import static dev.stator.node.kernel.Story.put;
 import static dev.stator.node.kernel.Story.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Reply;
@@ -17,7 +16,7 @@ import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Mark;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,8 +55,8 @@ class PurgeStoriesTest {
     @Test
     void expiredKeyIsPurgedLikeADeletedOne() {
         adopted(5);
-        String type = TtlParameter.added("text/plain", 2 * PASS_MILLIS);
-        story.node("a").written(ClientWrite.put(KEY, type, new byte[100], "w", Optional.empty(), Condition.NONE));
+        String type = Spelled.withTtl("text/plain", 2 * PASS_MILLIS);
+        story.node("a").written(Spelled.write(KEY, type, new byte[100], "w", Optional.empty(), Condition.NONE));
 
         story.pass(PASS_MILLIS);
         OWNERS.forEach(owner -> assertThat(mark(owner)).as(owner).isEqualTo(Mark.None.MARK));

@@ -17,6 +17,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -235,7 +236,7 @@ class RunStoriesTest {
         byte[] bytes = {1, 2, 3};
         long hash = WriteIdentity.hash(bytes);
         Sibling value =
-                Sibling.value(WriteIdentity.of(writeId, Sibling.Kind.VALUE, hash, "t"), 1_000, "t", hash, bytes);
+                Spelled.value(Spelled.identity(writeId, Sibling.Kind.VALUE, hash, "t"), 1_000, "t", hash, bytes);
         return before.put(CausalContext.of(before), value, new Actor(7, actor)).state();
     }
 }

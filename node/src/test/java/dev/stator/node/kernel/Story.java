@@ -8,6 +8,7 @@ import dev.stator.node.message.Arc;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.MerkleRequest;
@@ -34,6 +35,7 @@ import dev.stator.node.transfer.Transfers;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Mark;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
 import dev.stator.node.view.Standing;
@@ -254,12 +256,12 @@ public final class Story {
     }
 
     static ClientWrite put(String value, String writeId) {
-        return ClientWrite.put(
+        return Spelled.write(
                 KEY, "text/plain", value.getBytes(StandardCharsets.UTF_8), writeId, Optional.empty(), Condition.NONE);
     }
 
     static ClientWrite put(String value, CausalContext context) {
-        return ClientWrite.put(
+        return Spelled.write(
                 KEY,
                 "text/plain",
                 value.getBytes(StandardCharsets.UTF_8),
@@ -279,8 +281,8 @@ public final class Story {
     static ClientWrite on(Condition condition, ClientWrite write) {
         return new ClientWrite(
                 write.key(),
-                write.kind(),
-                write.contentType(),
+                write.operation(),
+                write.ttlMillis(),
                 write.bytes(),
                 write.contentHash(),
                 write.identity(),
@@ -316,7 +318,7 @@ public final class Story {
         boolean scansFail;
         boolean scansWait; // with what they have read, until the disk is released
         public int scannedEntries;
-        Set<DiskId> nodesWithoutPatches = Set.of();
+        Set<DiskId> olderNodes = Set.of();
         long readMillis; // of each read of a record
         private int generation;
         private long clockMillis;
@@ -592,8 +594,8 @@ public final class Story {
         }
 
         @Override
-        public Set<DiskId> nodesWithoutPatches() {
-            return nodesWithoutPatches;
+        public Set<DiskId> nodesWithout(Feature feature) {
+            return olderNodes;
         }
 
         @Override

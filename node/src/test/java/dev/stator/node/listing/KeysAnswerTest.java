@@ -11,6 +11,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class KeysAnswerTest {
     private static Storage.Entry entry(String key, int bytes) {
         byte[] value = new byte[bytes];
-        Sibling sibling = Sibling.value(new WriteIdentity(1), 1, "", WriteIdentity.hash(value), value);
+        Sibling sibling = Spelled.value(new WriteIdentity(1), 1, "", WriteIdentity.hash(value), value);
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, sibling, new Actor(1, 1))
                 .state();

@@ -9,6 +9,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
@@ -28,7 +29,7 @@ class StretchDecisionTest {
             .toList();
 
     private static final KeyState VALUE = KeyState.EMPTY
-            .put(CausalContext.EMPTY, Sibling.value(new WriteIdentity(1), 1, "", 1, new byte[1]), new Actor(1, 1))
+            .put(CausalContext.EMPTY, Spelled.value(new WriteIdentity(1), 1, "", 1, new byte[1]), new Actor(1, 1))
             .state();
     private static final KeyState DELETED = VALUE.put(
                     CausalContext.of(VALUE), Sibling.tombstone(new WriteIdentity(2), 2), new Actor(1, 1))

@@ -15,6 +15,7 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -261,7 +262,7 @@ class MerkleLeavesTest {
     private static Sibling value(String content) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
         long hash = WriteIdentity.hash(bytes);
-        return Sibling.value(WriteIdentity.of("w", Sibling.Kind.VALUE, hash, "t"), 1, "t", hash, bytes);
+        return Spelled.value(Spelled.identity("w", Sibling.Kind.VALUE, hash, "t"), 1, "t", hash, bytes);
     }
 
     private static Sibling tombstone(int id) {

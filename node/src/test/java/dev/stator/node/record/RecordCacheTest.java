@@ -8,6 +8,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -54,7 +55,7 @@ class RecordCacheTest {
         KeyState state = KeyState.EMPTY;
         for (int i = 0; i < 20; i++) {
             String type = "stator/field;name=\"" + i + "\"";
-            Sibling field = Sibling.value(new WriteIdentity(i), 1, type, 0, new byte[16]);
+            Sibling field = Spelled.value(new WriteIdentity(i), 1, type, 0, new byte[16]);
             state = state.put(CausalContext.EMPTY, field, new Actor(1, 1)).state();
         }
         StoredRecord object = new StoredRecord(state, new Actor(1, 1));
@@ -82,7 +83,7 @@ class RecordCacheTest {
         Actor actor = new Actor(7, write + 1);
         KeyState state = KeyState.EMPTY;
         for (int i = 0; i < siblings; i++) {
-            Sibling sibling = Sibling.value(new WriteIdentity(i), 1_000, "text/plain", write, new byte[size]);
+            Sibling sibling = Spelled.value(new WriteIdentity(i), 1_000, "text/plain", write, new byte[size]);
             state = state.put(CausalContext.EMPTY, sibling, actor).state();
         }
         return new StoredRecord(state, actor, Mark.OldTombstones.NOT_AGREED);

@@ -13,6 +13,7 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
@@ -340,9 +341,9 @@ class RecordsTest {
         byte[] bytes = new byte[size];
         long hash = WriteIdentity.hash(bytes);
         Actor actor = new Actor(1, 1);
-        WriteIdentity write = WriteIdentity.of(value, Sibling.Kind.VALUE, hash, "t");
+        WriteIdentity write = Spelled.identity(value, Sibling.Kind.VALUE, hash, "t");
         KeyState.Put put =
-                before.state().put(CausalContext.of(before.state()), Sibling.value(write, 1, "t", hash, bytes), actor);
+                before.state().put(CausalContext.of(before.state()), Spelled.value(write, 1, "t", hash, bytes), actor);
         return new StoredRecord(put.state(), actor);
     }
 

@@ -10,6 +10,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +134,7 @@ class StampVersioningTest {
     }
 
     private static ClientWrite write(String value) {
-        return ClientWrite.put(
+        return Spelled.write(
                 Key.of("k"),
                 "text/plain",
                 value.getBytes(StandardCharsets.UTF_8),

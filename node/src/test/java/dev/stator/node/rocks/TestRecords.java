@@ -8,6 +8,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
@@ -46,8 +47,8 @@ final class TestRecords {
 
     static StoredRecord record(byte[] bytes, long time) {
         long hash = WriteIdentity.hash(bytes);
-        Sibling sibling = Sibling.value(
-                WriteIdentity.of("write", Sibling.Kind.VALUE, hash, "text/plain"), time, "text/plain", hash, bytes);
+        Sibling sibling = Spelled.value(
+                Spelled.identity("write", Sibling.Kind.VALUE, hash, "text/plain"), time, "text/plain", hash, bytes);
         return new StoredRecord(
                 KeyState.EMPTY.put(CausalContext.EMPTY, sibling, ACTOR).state(), ACTOR);
     }

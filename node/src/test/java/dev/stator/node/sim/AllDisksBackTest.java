@@ -10,6 +10,7 @@ import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.rollback.QuarantineAdvice;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import dev.stator.testkit.TestProfile;
@@ -164,7 +165,7 @@ class AllDisksBackTest {
 
         private WriteOutcome put(int key, SimNode at) {
             int number = writes++;
-            ClientWrite write = ClientWrite.put(
+            ClientWrite write = Spelled.write(
                     key(key),
                     "text/plain",
                     ("value " + number).getBytes(StandardCharsets.UTF_8),

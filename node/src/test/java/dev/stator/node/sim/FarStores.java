@@ -8,6 +8,7 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -156,7 +157,7 @@ public final class FarStores {
         int size = writes % 50 == 0 ? 100_000 : 10; // the large ones travel in chunks
         ClientWrite write = chance.happens(0.1) || number % 2 == 0 && secondsLeft < 20
                 ? ClientWrite.delete(key, id, context, Condition.NONE)
-                : ClientWrite.put(key, "text/plain", UserWrite.content(writes, size), id, context, Condition.NONE);
+                : Spelled.write(key, "text/plain", UserWrite.content(writes, size), id, context, Condition.NONE);
         node.kernel().write(write, 5_000, outcome -> {
             if (outcome instanceof WriteOutcome.Written written) {
                 contexts.put(key, written.context());

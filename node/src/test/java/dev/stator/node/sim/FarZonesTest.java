@@ -5,9 +5,9 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.kernel.StoreSettings;
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class FarZonesTest {
             byte[] value = {(byte) i};
             user.kernel()
                     .write(
-                            ClientWrite.put(
+                            Spelled.write(
                                     Key.of("key" + i), "text/plain", value, "id" + i, Optional.empty(), Condition.NONE),
                             5000,
                             outcome -> assertThat(outcome).isInstanceOf(WriteOutcome.Written.class));

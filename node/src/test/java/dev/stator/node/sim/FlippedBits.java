@@ -62,8 +62,8 @@ final class FlippedBits {
     private static ClientWrite ofWrite(ClientWrite write, Chance chance) {
         return new ClientWrite(
                 write.key(),
-                write.kind(),
-                write.contentType(),
+                write.operation(),
+                write.ttlMillis(),
                 ofContent(write.bytes(), chance),
                 write.contentHash(),
                 write.identity(),
@@ -81,7 +81,7 @@ final class FlippedBits {
                         sibling.kind(),
                         sibling.identity(),
                         sibling.time(),
-                        sibling.storedType(),
+                        sibling.type(),
                         sibling.contentHash(),
                         sibling.size(),
                         ofContent(sibling.bytes(), chance));

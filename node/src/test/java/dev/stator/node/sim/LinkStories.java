@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ abstract class LinkStories {
     void put(SimCluster store, Key key, String value) {
         write(
                 store,
-                ClientWrite.put(
+                Spelled.write(
                         key,
                         "text/plain",
                         value.getBytes(StandardCharsets.UTF_8),

@@ -152,8 +152,7 @@ final class PatchAttempts implements Checker {
             write.dots().add(version.dot());
             if (version.sibling().role() == FieldRole.FIELD) {
                 valueOf(key, version).dots.put(version.dot(), attempt);
-            } else if (version.sibling().role() != FieldRole.PATCH
-                    && version.sibling().role() != FieldRole.NONE) {
+            } else if (!version.sibling().role().isPatch() && version.sibling().role() != FieldRole.NONE) {
                 valueOf(key, version).write.dots().add(version.dot()); // a retry is acknowledged with it
             }
         }

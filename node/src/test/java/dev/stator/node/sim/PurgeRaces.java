@@ -2,12 +2,12 @@ package dev.stator.node.sim;
 
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
 import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.Mark;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ final class PurgeRaces {
                 && chance.happens(0.3)) {
             owner.after(0, () -> {
                 cluster.history().count("written during its purge");
-                UserWrite write = requests.write(id -> ClientWrite.put(
+                UserWrite write = requests.write(id -> Spelled.write(
                         key, "text/plain", UserWrite.content(id, 0), "id" + id, Optional.empty(), Condition.NONE));
                 requests.send(USER, write, owner, TIMEOUT_MILLIS, done -> {});
             });

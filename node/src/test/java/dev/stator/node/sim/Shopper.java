@@ -8,7 +8,7 @@ import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
-import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ final class Shopper {
                 .map(field -> '"' + field.getKey() + "\":" + field.getValue())
                 .collect(Collectors.joining(",", "{", "}"))
                 .getBytes(StandardCharsets.UTF_8);
-        return ClientWrite.put(key, FieldRole.MERGE_TYPE, body, "id" + id, Optional.empty(), Condition.NONE);
+        return Spelled.write(key, Spelled.MERGE_PATCH, body, "id" + id, Optional.empty(), Condition.NONE);
     }
 
     /** Sets a new member, one or two levels down, and may remove that of a recent patch. */

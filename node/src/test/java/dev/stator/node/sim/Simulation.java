@@ -3,8 +3,8 @@ package dev.stator.node.sim;
 import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.version.Spelled;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -248,7 +248,7 @@ public final class Simulation {
         history.onFinish(cluster);
         Chance dice = chance.fork("audit");
         for (Key key : keys) {
-            UserWrite last = requests.write(id -> ClientWrite.put(
+            UserWrite last = requests.write(id -> Spelled.write(
                     key, "text/plain", UserWrite.content(id, 0), "id" + id, Optional.empty(), Condition.NONE));
             requests.send(AUDITOR, last, dice.oneOf(cluster.remaining()), CALM_TIMEOUT_MILLIS, done -> {});
             cluster.run(spacing());

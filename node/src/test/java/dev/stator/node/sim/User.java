@@ -10,7 +10,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.EntityTag;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
@@ -141,12 +141,12 @@ final class User {
                 ? writes.get(writes.size() - 1).number()
                 : id;
         byte[] content = UserWrite.content(id, chance.below(PADDING_MAX));
-        return ClientWrite.put(key, storedType(), content, "id" + idNumber, context, condition);
+        return Spelled.write(key, storedType(), content, "id" + idNumber, context, condition);
     }
 
     private String storedType() {
         boolean isExpiring = cluster.swarm().purpose == Purpose.EXPIRY && chance.happens(EXPIRING);
-        return isExpiring ? TtlParameter.added("text/plain", chance.between(1_000, TTL_MILLIS_MAX)) : "text/plain";
+        return isExpiring ? Spelled.withTtl("text/plain", chance.between(1_000, TTL_MILLIS_MAX)) : "text/plain";
     }
 
     private void send(UserWrite write) {

@@ -3,7 +3,6 @@ package dev.stator.node.sim;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Dot;
-import dev.stator.node.version.TtlParameter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +56,7 @@ final class UserWrite {
 
     /** Returns the time to live, or 0. */
     long ttlMillis() {
-        return TtlParameter.in(request.contentType());
+        return request.ttlMillis();
     }
 
     boolean isPlain() {

@@ -1,7 +1,6 @@
 package dev.stator.node.version;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ class ExpiryTest {
     private static final long TIME = 1_765_000_000_000L;
     private static final long TTL = 60_000;
     private static final Actor ACTOR = new Actor(7, 1);
-    private static final KeyState MILK = put(KeyState.EMPTY, "milk", TtlParameter.added("text/plain", TTL));
+    private static final KeyState MILK = put(KeyState.EMPTY, "milk", Spelled.withTtl("text/plain", TTL));
 
     @ParameterizedTest
     @CsvSource({"-1, true", "59999, true", "60000, false", "60001, false", "9999999999, false"})
@@ -92,29 +91,49 @@ class ExpiryTest {
                 "text/plain;stator-ttl=",
                 "text/plain;stator-ttl=x1",
                 "text/plain;stator-ttl=01",
+                "stator/field;name=\"",
+                "stator/field;name=\"tea\";a=b",
+                "stator/patch",
+                "stator/patch;mode=merged",
                 "text/plain;stator-ttl=1;a=1",
                 "text/plain;stator-ttl=1234567890123"
             })
     void otherTypesAreLeftAsTheyAre(String type) {
-        assertThat(TtlParameter.in(type)).isZero();
-        assertThat(TtlParameter.removed(type)).isEqualTo(type);
+        assertThat(StoredType.parse(type)).isEqualTo(VersionType.ofValue(type));
+        assertThat(StoredType.of(VersionType.ofValue(type))).isEqualTo(type);
     }
 
     @Test
     void longestLifetimeFitsIntoTheParameter() {
         long tenYears = 3_650L * 86_400_000;
 
-        String stored = TtlParameter.added("a/b", tenYears);
+        String stored = StoredType.of(VersionType.ofValue("a/b").withTtl(tenYears));
 
-        assertThat(TtlParameter.in(stored)).isEqualTo(tenYears);
-        assertThat(stored).hasSize("a/b".length() + TtlParameter.LENGTH_MAX);
-        assertThatThrownBy(() -> TtlParameter.added("a/b", 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThat(StoredType.parse(stored).ttlMillis()).isEqualTo(tenYears);
+        assertThat(stored).hasSize("a/b".length() + StoredType.TTL_LENGTH_MAX);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NONE         | a/b  | 5 | a/b;stator-ttl=5
+            FIELD        | t"ea | 5 | stator/field;name="t"ea";stator-ttl=5
+            FIELD        | ''   | 0 | stator/field;name=""
+            MERGE_PATCH  | ''   | 7 | stator/patch;mode=merge;stator-ttl=7
+            WHOLE_OBJECT | ''   | 0 | stator/patch;mode=replace
+            REPLACED     | tea  | 0 | stator/replaced;name="tea"
+            REMOVED      | tea  | 0 | stator/removed;name="tea"
+            """)
+    void typesKeepTheirReleasedSpelling(FieldRole role, String label, long ttlMillis, String stored) {
+        VersionType type = new VersionType(role, label, ttlMillis);
+
+        assertThat(StoredType.of(type)).isEqualTo(stored);
+        assertThat(StoredType.parse(stored)).isEqualTo(type);
     }
 
     private static KeyState put(KeyState before, String value, String type) {
         long hash = WriteIdentity.hash(bytes(value));
-        WriteIdentity write = WriteIdentity.of(value, Sibling.Kind.VALUE, hash, type);
-        return before.put(CausalContext.EMPTY, Sibling.value(write, TIME, type, hash, bytes(value)), ACTOR)
+        WriteIdentity write = Spelled.identity(value, Sibling.Kind.VALUE, hash, type);
+        return before.put(CausalContext.EMPTY, Spelled.value(write, TIME, type, hash, bytes(value)), ACTOR)
                 .state();
     }
 

@@ -47,12 +47,12 @@ final class Notation {
         if (value.equals("⊥")) {
             byte[] nothing = {};
             return Sibling.tombstone(
-                    WriteIdentity.of(writeId, Sibling.Kind.TOMBSTONE, WriteIdentity.hash(nothing), ""), time);
+                    Spelled.identity(writeId, Sibling.Kind.TOMBSTONE, WriteIdentity.hash(nothing), ""), time);
         }
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         long hash = WriteIdentity.hash(bytes);
-        return Sibling.value(
-                WriteIdentity.of(writeId, Sibling.Kind.VALUE, hash, "text/plain"), time, "text/plain", hash, bytes);
+        return Spelled.value(
+                Spelled.identity(writeId, Sibling.Kind.VALUE, hash, "text/plain"), time, "text/plain", hash, bytes);
     }
 
     static DottedSet dots(String text) {

@@ -135,7 +135,7 @@ class StoredRecordTest {
             WriteIdentity write = new WriteIdentity(state.live().size());
             state = state.put(
                             CausalContext.EMPTY,
-                            Sibling.value(write, 1_000, "text/plain", WriteIdentity.hash(value), value),
+                            Spelled.value(write, 1_000, "text/plain", WriteIdentity.hash(value), value),
                             ACTOR)
                     .state();
         }

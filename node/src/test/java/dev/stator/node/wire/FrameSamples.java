@@ -37,7 +37,8 @@ import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.Spelled;
+import dev.stator.node.version.StoredType;
 import dev.stator.node.version.Version;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
@@ -124,16 +125,16 @@ final class FrameSamples {
         CausalContext context = CausalContext.of(STATE);
         Condition match = new Condition(Condition.Test.MATCH, List.of("\"x\"", "\"y\""));
         Condition absent = new Condition(Condition.Test.NONE_MATCH, List.of());
-        ClientWrite put = ClientWrite.put(KEY, "text/plain", BYTES, "id", Optional.of(context), match);
-        ClientWrite create = ClientWrite.put(KEY, "", BYTES, "id", Optional.empty(), absent);
+        ClientWrite put = Spelled.write(KEY, "text/plain", BYTES, "id", Optional.of(context), match);
+        ClientWrite create = Spelled.write(KEY, "", BYTES, "id", Optional.empty(), absent);
         ClientWrite delete = ClientWrite.delete(KEY, "id", Optional.empty(), Condition.NONE);
         add("put", new Request.Forward(ID, 400, 402, 401, true, false, false, put.takenInAt(403)));
         add("create", new Request.Forward(ID, 400, 402, 401, false, true, false, create));
         add("delete", new Request.Forward(ID, 400, 402, 401, false, false, true, delete));
         add("waited", new Request.Forward(ID, 400, 402, 401, false, false, false, delete, 403));
-        ClientWrite patch = ClientWrite.put(KEY, FieldRole.MERGE_TYPE, BYTES, "id", Optional.empty(), Condition.NONE);
+        ClientWrite patch = Spelled.write(KEY, Spelled.MERGE_PATCH, BYTES, "id", Optional.empty(), Condition.NONE);
         add("patch", new Request.Forward(ID, 400, 402, 401, false, false, false, patch));
-        ClientWrite whole = ClientWrite.put(KEY, FieldRole.REPLACE_TYPE, BYTES, "id", Optional.of(context), match);
+        ClientWrite whole = Spelled.write(KEY, Spelled.WHOLE_OBJECT, BYTES, "id", Optional.of(context), match);
         add("whole", new Request.Forward(ID, 400, 402, 401, false, false, false, whole));
         add(new Request.Confirm(ID, 400, KEY, 401, new RequestId(402)));
         add(new Reply.NotMe(ID, Reply.Reason.NOT_OWNER, 400));
@@ -246,14 +247,14 @@ final class FrameSamples {
 
     /** A value with a lifetime beside a tombstone, which has replaced another value. */
     private static KeyState state() {
-        String expiring = TtlParameter.added("text/plain", 60_000);
+        String expiring = Spelled.withTtl("text/plain", 60_000);
         long hash = WriteIdentity.hash(BYTES);
         KeyState.Put first = KeyState.EMPTY.put(
-                CausalContext.EMPTY, Sibling.value(new WriteIdentity(-310), 311, "", hash, BYTES), new Actor(312, 313));
+                CausalContext.EMPTY, Spelled.value(new WriteIdentity(-310), 311, "", hash, BYTES), new Actor(312, 313));
         return first.state()
                 .put(
                         CausalContext.EMPTY,
-                        Sibling.value(new WriteIdentity(314), 315, expiring, hash, BYTES),
+                        Spelled.value(new WriteIdentity(314), 315, expiring, hash, BYTES),
                         new Actor(312, 313))
                 .state()
                 .put(first.ack(), Sibling.tombstone(new WriteIdentity(316), 317), new Actor(318, 319))
@@ -266,14 +267,28 @@ final class FrameSamples {
         WriteIdentity earlier = new WriteIdentity(332);
         byte[] none = {};
         long hash = WriteIdentity.hash(none);
-        String field = TtlParameter.added("stator/field;name=\"tea\"", 60_000);
+        String field = Spelled.withTtl("stator/field;name=\"tea\"", 60_000);
         DottedSet known = DottedSet.EMPTY;
         List<Version> live = new ArrayList<>();
         for (Sibling sibling : List.of(
-                Sibling.value(patch, 333, FieldRole.MERGE_TYPE, hash, none),
-                Sibling.value(patch, 333, field, WriteIdentity.hash(BYTES), BYTES),
-                new Sibling(Sibling.Kind.TOMBSTONE, earlier, 334, "stator/replaced;name=\"tea\"", hash, 0, none),
-                new Sibling(Sibling.Kind.TOMBSTONE, earlier, 334, "stator/removed;name=\"jam\"", hash, 0, none))) {
+                Spelled.value(patch, 333, Spelled.MERGE_PATCH, hash, none),
+                Spelled.value(patch, 333, field, WriteIdentity.hash(BYTES), BYTES),
+                new Sibling(
+                        Sibling.Kind.TOMBSTONE,
+                        earlier,
+                        334,
+                        StoredType.parse("stator/replaced;name=\"tea\""),
+                        hash,
+                        0,
+                        none),
+                new Sibling(
+                        Sibling.Kind.TOMBSTONE,
+                        earlier,
+                        334,
+                        StoredType.parse("stator/removed;name=\"jam\""),
+                        hash,
+                        0,
+                        none))) {
             Dot dot = new Dot(new Actor(335, 336), live.size() + 1);
             known = known.with(dot);
             live.add(new Version(dot, sibling));

@@ -19,6 +19,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
@@ -494,7 +495,7 @@ final class InternodeTest {
     private static Request.Write write(int bytes) {
         byte[] value = new byte[bytes];
         new Random(bytes).nextBytes(value);
-        Sibling sibling = Sibling.value(new WriteIdentity(1), 1, "a/b", WriteIdentity.hash(value), value);
+        Sibling sibling = Spelled.value(new WriteIdentity(1), 1, "a/b", WriteIdentity.hash(value), value);
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, sibling, new Actor(1, 1))
                 .state();

@@ -14,6 +14,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.Version;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.testkit.TestProfile;
@@ -142,7 +143,7 @@ final class MessageCodecTest {
     @Test
     void valueDamagedOnTheWayIsRecognised() {
         byte[] value = new byte[1000];
-        Sibling sibling = Sibling.value(new WriteIdentity(1), 2, "a/b", WriteIdentity.hash(value), value);
+        Sibling sibling = Spelled.value(new WriteIdentity(1), 2, "a/b", WriteIdentity.hash(value), value);
         KeyState state = KeyState.EMPTY
                 .put(CausalContext.EMPTY, sibling, new Actor(1, 1))
                 .state();

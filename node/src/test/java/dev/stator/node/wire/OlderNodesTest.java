@@ -2,6 +2,7 @@ package dev.stator.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Generation;
 import dev.stator.ring.DiskId;
 import org.junit.jupiter.api.Test;
@@ -15,18 +16,18 @@ class OlderNodesTest {
 
     @Test
     void nodeCountsAsOlderUntilItStartsAgain() {
-        older.heard(NODE, MessageCodec.PATCH_LEVEL - 1, FIRST);
+        older.heard(NODE, MessageCodec.levelOf(Feature.PATCHES) - 1, FIRST);
 
-        assertThat(older.all(node -> FIRST)).containsExactly(NODE);
-        assertThat(older.all(node -> SECOND)).isEmpty();
+        assertThat(older.without(Feature.PATCHES, node -> FIRST)).containsExactly(NODE);
+        assertThat(older.without(Feature.PATCHES, node -> SECOND)).isEmpty();
     }
 
     @Test
     void nodeWithoutAGenerationCountsUntilItShowsANewerRelease() {
         older.heard(NODE, 0, Generation.UNKNOWN);
-        assertThat(older.all(node -> SECOND)).containsExactly(NODE);
+        assertThat(older.without(Feature.PATCHES, node -> SECOND)).containsExactly(NODE);
 
-        older.heard(NODE, MessageCodec.PATCH_LEVEL, Generation.UNKNOWN);
-        assertThat(older.all(node -> SECOND)).isEmpty();
+        older.heard(NODE, MessageCodec.levelOf(Feature.PATCHES), Generation.UNKNOWN);
+        assertThat(older.without(Feature.PATCHES, node -> SECOND)).isEmpty();
     }
 }

@@ -28,6 +28,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Sibling;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
@@ -168,7 +169,7 @@ public final class RandomMessages {
             return Sibling.tombstone(write, time);
         }
         byte[] bytes = bytes(200);
-        return Sibling.value(write, time, oneOf(List.of("", "text/plain", "a/ä")), WriteIdentity.hash(bytes), bytes);
+        return Spelled.value(write, time, oneOf(List.of("", "text/plain", "a/ä")), WriteIdentity.hash(bytes), bytes);
     }
 
     private ClientWrite write() {
@@ -177,7 +178,7 @@ public final class RandomMessages {
         String writeId = "w" + random.nextInt();
         ClientWrite write = random.nextInt(3) == 0
                 ? ClientWrite.delete(key(), writeId, context, condition())
-                : ClientWrite.put(key(), "text/plain", bytes(300), writeId, context, condition());
+                : Spelled.write(key(), "text/plain", bytes(300), writeId, context, condition());
         return write.takenInAt(random.nextInt(2) * (random.nextLong() >>> 20));
     }
 

@@ -7,6 +7,7 @@ import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.http.message.Target;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
@@ -150,7 +151,7 @@ public final class BatchRun {
         }
         ClientWrite write = operation.write().get();
         Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, resultOf(answer)));
-        boolean isWholeObject = write.isPatch() && !write.isMergePatch();
+        boolean isWholeObject = write.operation() instanceof Operation.WholeObject;
         if (write.bytes().length > context.maxValueBytes() && !isWholeObject) {
             written.accept(Problem.of(
                             413,

@@ -8,14 +8,14 @@ import dev.stator.node.http.message.Target;
 import dev.stator.node.kernel.Gateway;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
-import dev.stator.node.version.FieldRole;
-import dev.stator.node.version.TtlParameter;
+import dev.stator.node.version.StoredType;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -159,7 +159,7 @@ public final class KeyResource {
                 "the store keeps no Content-Encoding with a value: send the value without one, or name the format in "
                         + "Content-Type");
         Checksums.verify(headers, body);
-        return writeOf(key, headers, contentType(headers), body, System.currentTimeMillis());
+        return writeOf(key, headers, new Operation.Put(contentType(headers)), body, System.currentTimeMillis());
     }
 
     /** Checks the headers and the body of a patch, and returns the write that they ask for. */
@@ -168,16 +168,16 @@ public final class KeyResource {
         Checksums.verify(headers, body);
         long now = System.currentTimeMillis();
         Patches.Content content = Patches.content(headers, body, now);
-        return writeOf(key, headers, content.type(), content.bytes(), now);
+        return writeOf(key, headers, content.operation(), content.bytes(), now);
     }
 
-    private ClientWrite writeOf(Key key, HttpHeaders headers, String type, byte[] bytes, long now) throws Refused {
+    private ClientWrite writeOf(Key key, HttpHeaders headers, Operation operation, byte[] bytes, long now)
+            throws Refused {
         Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
         Condition condition = Preconditions.ofWrite(headers);
         OptionalLong expires = RequestOptions.expires(headers, now);
         long ttl = RequestOptions.ttlMillis(headers);
-        String storedType = ttl == 0 ? type : TtlParameter.added(type, ttl);
-        ClientWrite write = ClientWrite.put(key, storedType, bytes, writeId(headers), context, condition);
+        ClientWrite write = ClientWrite.of(key, operation, ttl, bytes, writeId(headers), context, condition);
         return expires.isPresent() ? write.expiringAt(expires.getAsLong(), now) : write;
     }
 
@@ -275,16 +275,16 @@ public final class KeyResource {
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
         String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
         boolean staysForEver = !headers.contains(Headers.TTL) && !headers.contains(Headers.EXPIRES);
-        int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : TtlParameter.LENGTH_MAX);
+        int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : StoredType.TTL_LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
             throw Refused.badRequest("Content-Type must have at most " + lengthMax + " printable ASCII characters"
                     + (staysForEver ? "" : " with Stator-Ttl or Stator-Expires"));
         }
-        if (type.toLowerCase(Locale.ROOT).contains(TtlParameter.NAME)) {
-            throw Refused.badRequest("Content-Type must not contain '" + TtlParameter.NAME
+        if (type.toLowerCase(Locale.ROOT).contains(StoredType.TTL_NAME)) {
+            throw Refused.badRequest("Content-Type must not contain '" + StoredType.TTL_NAME
                     + "': a value expires by the header Stator-Ttl");
         }
-        if (FieldRole.of(type) != FieldRole.NONE) {
+        if (StoredType.isOfObjects(type)) {
             throw Refused.badRequest("Content-Type '" + type + "' is reserved for the fields that patches write");
         }
         return type;
@@ -351,7 +351,7 @@ public final class KeyResource {
 
     /** When the written version expires. The version of a write that is sent again is that of its first attempt. */
     private static Optional<String> expiry(ClientWrite write, WriteOutcome.Written written) {
-        long ttl = TtlParameter.in(write.contentType());
+        long ttl = write.ttlMillis();
         return written.context().writes().stream()
                 .filter(known -> ttl != 0 && known.identity().equals(write.identity()))
                 .findFirst()

@@ -4,9 +4,9 @@ import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.FieldChange;
-import dev.stator.node.version.FieldRole;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Optional;
@@ -15,8 +15,8 @@ import java.util.Optional;
 final class Patches {
     private static final String IMPORT_WRITE_ID = "import-";
 
-    /** The content type and the bytes of the write that a patch becomes. */
-    record Content(String type, byte[] bytes) {}
+    /** The operation and the bytes of the write that a patch becomes. */
+    record Content(Operation operation, byte[] bytes) {}
 
     private Patches() {}
 
@@ -24,7 +24,7 @@ final class Patches {
         String type = Headers.mediaType(RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE));
         if (type.equals(Headers.WHOLE_OBJECT)) {
             return new Content(
-                    FieldRole.REPLACE_TYPE, PatchBody.ofWholeObject(body, now + RequestOptions.TTL_MAX_MILLIS));
+                    new Operation.WholeObject(), PatchBody.ofWholeObject(body, now + RequestOptions.TTL_MAX_MILLIS));
         }
         if (!type.equals(Headers.MERGE_PATCH) && !Headers.JSON.contentEquals(type)) {
             String detail = "Content-Type of a patch must be " + Headers.MERGE_PATCH
@@ -36,7 +36,7 @@ final class Patches {
             throw Refused.badRequest("Stator-Context is not for a patch, which replaces the current values of the"
                     + " fields that it names; If-Match makes it depend on a get");
         }
-        return new Content(FieldRole.MERGE_TYPE, PatchBody.ofMergePatch(body));
+        return new Content(new Operation.MergePatch(), PatchBody.ofMergePatch(body));
     }
 
     /**
@@ -45,8 +45,7 @@ final class Patches {
      */
     static Optional<WriteOutcome> tooLarge(ClientWrite write, HttpHeaders headers, int maxValueBytes) {
         if (write.bytes().length <= maxValueBytes
-                || !write.isPatch()
-                || write.isMergePatch()
+                || !(write.operation() instanceof Operation.WholeObject)
                 || headers.get(Headers.WRITE_ID, "").startsWith(IMPORT_WRITE_ID)) {
             return Optional.empty();
         }

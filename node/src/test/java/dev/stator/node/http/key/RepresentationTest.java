@@ -11,6 +11,7 @@ import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.FieldObject;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Spelled;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
 import java.io.IOException;
@@ -91,8 +92,7 @@ class RepresentationTest {
         KeyState state = KeyState.EMPTY;
         for (int i = 0; i < sizes.length; i++) {
             byte[] value = "x".repeat(sizes[i]).getBytes(StandardCharsets.UTF_8);
-            ClientWrite put =
-                    ClientWrite.put(Key.of("k"), ODD_TYPE, value, "id-" + i, Optional.empty(), Condition.NONE);
+            ClientWrite put = Spelled.write(Key.of("k"), ODD_TYPE, value, "id-" + i, Optional.empty(), Condition.NONE);
             state = state.put(CausalContext.EMPTY, put.sibling(1_000), new Actor(1, 1))
                     .state();
         }

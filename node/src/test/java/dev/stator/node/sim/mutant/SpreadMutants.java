@@ -16,8 +16,7 @@ final class SpreadMutants {
                     .in(
                             "coordinator/ReplicaWrites",
                             "        begin(record.state());\n",
-                            "        begin(record.state());\n"
-                                    + "        sendAll(made == null ? state : state.withBytesOnlyOf(made));\n"),
+                            "        begin(record.state());\n" + "        sendAll(toSend);\n"),
             breaking("rule 9: this store counts after its own fsync", "coordinator counts itself before its fsync")
                     .foundBy(1)
                     .in(
@@ -28,8 +27,8 @@ final class SpreadMutants {
                     .foundBy(79)
                     .in(
                             "coordinator/ReplicaWrites",
-                            "records.sync(progress(current));",
-                            "Storage.Progress now = progress(current); now.applied(); now.durable();"),
+                            "records.sync(progress(toSend));",
+                            "Storage.Progress now = progress(toSend); now.applied(); now.durable();"),
             breaking("rule 9: W distinct stores", "ack counts a store twice")
                     .foundBy(4)
                     .in(

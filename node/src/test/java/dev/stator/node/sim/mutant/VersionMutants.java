@@ -50,8 +50,8 @@ final class VersionMutants {
                     .foundBy(2)
                     .in(
                             "message/ClientWrite",
-                            "WriteIdentity.of(writeId, Sibling.Kind.VALUE, hash, contentType)",
-                            "WriteIdentity.of(writeId, Sibling.Kind.VALUE, 0, contentType)"),
+                            "WriteIdentity.of(writeId, kindOf(operation), hash, type)",
+                            "WriteIdentity.of(writeId, kindOf(operation), 0, type)"),
             breaking("rule 21: users see a tombstone from the moment on", "expired value is shown")
                     .foundBy(136)
                     .in("version/KeyState", "if (version.sibling().expires() <= now) {", "if (now < 0) {"));

@@ -10,14 +10,11 @@ final class WriteMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§1: a put without a context asks first", "plain put without asking")
                     .foundBy(4)
-                    .in(
-                            "coordinator/ReadBeforeWriteDecision",
-                            "asksAsPlain ? settings.askQuorum() : 1;",
-                            "asksAsPlain ? 1 : 1;"),
+                    .in("coordinator/ReadPlan", "asksAsPlain ? settings.askQuorum() : 1;", "asksAsPlain ? 1 : 1;"),
             breaking("§1: it asks N-W+1 owners", "asking R instead of N-W+1")
                     .foundBy(61)
                     .in(
-                            "coordinator/ReadBeforeWriteDecision",
+                            "coordinator/ReadPlan",
                             "asksAsPlain ? settings.askQuorum() : 1;",
                             "asksAsPlain ? settings.readQuorum() : 1;"),
             breaking("§1: a plain put has seen what the answers know", "plain put sees its own record only")
@@ -36,7 +33,7 @@ final class WriteMutants {
                     .foundBy(3)
                     .in(
                             "coordinator/WriteOperation",
-                            "keep(route, record, record.state().merge(fetched), same.ack(), isWhole);",
+                            "keep(route, record, record.state().merge(fetched), same.ack());",
                             "end(written(record.state(), same.ack(), context.settings.writeQuorum(), 0), null);"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
                     .foundBy(94)
@@ -120,7 +117,7 @@ final class WriteMutants {
                     .in("coordinator/ForwardOperation", "if (!presence.isCertain()) {", "if (presence == null) {"),
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
                     .foundBy(1)
-                    .in("coordinator/ReadBeforeWriteDecision", "|| attempt.askFirst();", ";"),
+                    .in("coordinator/ReadPlan", "|| attempt.askFirst();", ";"),
             breaking("G7: a repeated message is carried out once", "doubled forward is done twice")
                     .foundBy(6)
                     .in(

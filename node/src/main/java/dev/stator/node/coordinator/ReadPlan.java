@@ -1,0 +1,52 @@
+package dev.stator.node.coordinator;
+
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Operation;
+import dev.stator.node.version.KeyState;
+import dev.stator.node.version.ShortContext;
+
+/**
+ * Whom a write asks before it is decided, and for what (PROTOCOL §1, rules 18, 36 and 37). {@link ReadBeforeWrite}
+ * follows it. Pure.
+ *
+ * @param others how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition, or 0; one
+ *     more if a fallback coordinates
+ * @param readsFirst whether the write depends on what other nodes know, also in their hints
+ * @param needsQuorum whether the write is rejected with fewer than R answers. Otherwise it does not wait for slow owners
+ * @param needsValues whether the answers have the bytes of values
+ * @param isCleanup whether all owners are asked, if that is possible, to drop field tombstones (rule 39)
+ */
+record ReadPlan(int others, boolean readsFirst, boolean needsQuorum, boolean needsValues, boolean isCleanup) {
+    private static final int PATCHES_PER_CLEANUP = 4;
+
+    static ReadPlan of(CoordinatorSettings settings, ClientWrite write, Attempt attempt, boolean isOwner) {
+        boolean needsQuorum = !write.condition().isNone();
+        boolean asksAsPlain = settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt);
+        int owners = asksAsPlain ? settings.askQuorum() : 1;
+        if (needsQuorum) {
+            owners = Math.max(settings.readQuorum(), settings.askQuorum());
+        }
+        boolean readsFirst = needsQuorum || asksAsPlain;
+        int others = settings.keepsLastOnly() && !readsFirst ? 0 : isOwner ? owners - 1 : owners;
+        boolean isCleanup = write.operation() instanceof Operation.MergePatch
+                && write.identity().bits() % PATCHES_PER_CLEANUP == 0 // the record is not read yet
+                && isOwner
+                && !attempt.askFirst();
+        return new ReadPlan(others, readsFirst, needsQuorum, write.operation().needsValues(), isCleanup);
+    }
+
+    private static boolean asksAsPlain(ClientWrite write, Attempt attempt) {
+        return write.context().map(ShortContext::hasSummary).orElse(true)
+                || write.isDeleteUnseen()
+                || attempt.askFirst();
+    }
+
+    /** Does a delete's context cover versions of an object that its coordinator has not seen (PROTOCOL rule 39)? */
+    static boolean mayLackFieldTombstones(ClientWrite write, KeyState own) {
+        return own.hasFields()
+                && write.isDelete()
+                && write.context()
+                        .filter(seen -> !own.known().containsAll(seen.dots()))
+                        .isPresent();
+    }
+}

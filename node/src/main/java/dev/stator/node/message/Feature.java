@@ -1,0 +1,7 @@
+package dev.stator.node.message;
+
+/** What a store refuses while one of its nodes, or of a linked store, runs a release without it (PROTOCOL rule 40). */
+public enum Feature {
+    /** A node coordinates patches, and shows fields as one object. */
+    PATCHES
+}
