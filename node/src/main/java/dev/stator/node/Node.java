@@ -1,5 +1,11 @@
 package dev.stator.node;
 
+import dev.stator.node.config.MemoryShares;
+import dev.stator.node.config.NodeConfig;
+import dev.stator.node.control.ClusterEventLogger;
+import dev.stator.node.control.LinksWatcher;
+import dev.stator.node.control.RebalanceWatcher;
+import dev.stator.node.control.RollbackAcceptance;
 import dev.stator.node.http.HttpServer;
 import dev.stator.node.http.StoreDescription;
 import dev.stator.node.http.admin.AdminServer;
@@ -11,6 +17,8 @@ import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Generation;
+import dev.stator.node.metrics.GcPauses;
+import dev.stator.node.metrics.NodeMetrics;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
@@ -23,6 +31,12 @@ import dev.stator.node.rocks.RocksOptions;
 import dev.stator.node.rollback.DiskHistory;
 import dev.stator.node.rollback.GatedNetwork;
 import dev.stator.node.rollback.QuarantineAdvice;
+import dev.stator.node.system.AdaptiveBudget;
+import dev.stator.node.system.DiskGauge;
+import dev.stator.node.system.NettyLoop;
+import dev.stator.node.system.SharedBudget;
+import dev.stator.node.system.SystemClock;
+import dev.stator.node.system.SystemRandomness;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TlsContexts;
 import dev.stator.node.view.ClusterView;
@@ -89,6 +103,9 @@ final class Node {
     /** @param onFatal called after a bug or a disk error, when the process must end */
     Node(NodeConfig config, Consumer<Throwable> onFatal) throws IOException, InterruptedException, ExecutionException {
         this.config = config;
+        NodeConfig.Listeners listeners = config.listeners();
+        NodeConfig.MountedFiles files = config.files();
+        int shardCount = config.resources().shards();
         MemoryShares capacity = MemoryShares.ofThisProcess();
         directory = DataDirectory.open(config.data(), config.settings());
         CollectorRegistry registry = new CollectorRegistry();
@@ -96,22 +113,22 @@ final class Node {
         GcPauses.ofThisProcess().register(registry);
         PrometheusTelemetry telemetry = new PrometheusTelemetry(registry);
         TlsContexts tls = new TlsContexts(
-                Optional.of(PemFiles.ofServer(config.httpCertificate(), config.httpKey())),
-                PemFiles.ofPeer(config.internodeCertificate(), config.internodeKey(), config.internodeCa()));
+                Optional.of(PemFiles.ofServer(files.httpCertificate(), files.httpKey())),
+                PemFiles.ofPeer(files.internodeCertificate(), files.internodeKey(), files.internodeCa()));
         Transport transport = Transport.best();
-        loops = transport.loops(config.shards(), new DefaultThreadFactory("shard"));
+        loops = transport.loops(shardCount, new DefaultThreadFactory("shard"));
         adminLoops = transport.loops(1, new DefaultThreadFactory("admin", true));
-        disk = new DiskGauge(config.data(), config.diskCapacityBytes());
+        disk = new DiskGauge(config.data(), config.limits().diskCapacityBytes());
         reserve = new DiskReserve(directory, reserveBytes());
         reserve.beforeOpening();
         engine = RocksEngine.open(directory, rocksOptions(), onFatal::accept);
 
         Clock clock = new SystemClock();
-        Endpoint endpoint = new Endpoint(config.host(), config.httpPort(), config.internodePort());
+        Endpoint endpoint = new Endpoint(listeners.host(), listeners.httpPort(), listeners.internodePort());
         self = new LocalNode(config.settings().clusterId(), directory.diskId(), endpoint);
         internode = new Internode(
                 self,
-                WireSettings.DEFAULTS.withQueueBytesMax(capacity.queueBytes(config.shards())),
+                WireSettings.DEFAULTS.withQueueBytesMax(capacity.queueBytes(shardCount)),
                 transport,
                 loops,
                 tls::internodeServer,
@@ -126,7 +143,8 @@ final class Node {
         ByteBudget values = new SharedBudget(capacity.valueBytes());
         ByteBudget siblings = new SharedBudget(capacity.siblingBytes());
         ByteBudget copies = new SharedBudget(capacity.copyBytes());
-        AdaptiveBudget background = new AdaptiveBudget(clock, config.shards(), config.targetP99Millis());
+        AdaptiveBudget background =
+                new AdaptiveBudget(clock, shardCount, config.rebalance().targetP99Millis());
         for (EventExecutor executor : loops) {
             NettyLoop loop = new NettyLoop((EventLoop) executor, onFatal);
             int index = running.size();
@@ -165,13 +183,13 @@ final class Node {
         StoreDescription store = new StoreDescription(
                 config.store(),
                 config.settings(),
-                config.maxValueBytes(),
-                config.maxSiblings(),
+                config.limits().maxValueBytes(),
+                config.limits().maxSiblings(),
                 version(),
                 kernel.links()::seen);
         internode
                 .start(
-                        new InetSocketAddress(config.bind(), config.internodePort()),
+                        new InetSocketAddress(listeners.bind(), listeners.internodePort()),
                         kernel,
                         kernel,
                         new RollbackAcceptance(
@@ -180,7 +198,10 @@ final class Node {
                 .toCompletableFuture()
                 .get();
         http = new HttpServer(
-                new Listener(loops, transport.serverChannel(), new InetSocketAddress(config.bind(), config.httpPort())),
+                new Listener(
+                        loops,
+                        transport.serverChannel(),
+                        new InetSocketAddress(listeners.bind(), listeners.httpPort())),
                 () -> tls.http().orElseThrow(),
                 kernel,
                 kernel::view,
@@ -191,7 +212,7 @@ final class Node {
                 new Listener(
                         adminLoops,
                         transport.serverChannel(),
-                        new InetSocketAddress(config.bind(), config.adminPort())),
+                        new InetSocketAddress(listeners.bind(), listeners.adminPort())),
                 this::status,
                 kernel,
                 store,
@@ -213,17 +234,17 @@ final class Node {
                 config.name(),
                 config.store(),
                 directory.diskId(),
-                config.shards(),
+                shardCount,
                 TlsContexts.provider(),
-                config.httpPort(),
-                config.internodePort(),
-                config.adminPort());
+                listeners.httpPort(),
+                listeners.internodePort(),
+                listeners.adminPort());
     }
 
     private void watchRebalanceSettings(AdaptiveBudget background) {
         RebalanceWatcher watcher = new RebalanceWatcher(
-                config.internodeCa().resolveSibling(RebalanceSettings.FILE_NAME),
-                new RebalanceSettings(config.maxConcurrentTransfers(), config.targetP99Millis()),
+                config.files().internodeCa().resolveSibling(RebalanceSettings.FILE_NAME),
+                config.rebalance(),
                 settings -> {
                     kernel.limitTransfers(settings.maxConcurrentTransfers());
                     background.target(settings.targetP99Millis());
@@ -234,20 +255,22 @@ final class Node {
 
     private RocksOptions rocksOptions() {
         return RocksOptions.of(
-                config.blockCacheBytes(),
-                config.writeBufferBytes(),
+                config.resources().blockCacheBytes(),
+                config.resources().writeBufferBytes(),
                 Runtime.getRuntime().availableProcessors(),
                 diskBytes());
     }
 
     /** The size of the disk reserve: enough to open the database, and a small part of a small disk. */
     private long reserveBytes() {
-        return Math.min(2 * config.writeBufferBytes(), diskBytes() / RESERVE_DIVISOR);
+        return Math.min(2 * config.resources().writeBufferBytes(), diskBytes() / RESERVE_DIVISOR);
     }
 
     private long diskBytes() {
         long whole = disk.measure().capacityBytes();
-        return config.diskCapacityBytes() == 0 ? whole : Math.min(whole, config.diskCapacityBytes());
+        return config.limits().diskCapacityBytes() == 0
+                ? whole
+                : Math.min(whole, config.limits().diskCapacityBytes());
     }
 
     /** Repeats a check. Logs an exception of the check, which would otherwise end the schedule. */
@@ -289,14 +312,14 @@ final class Node {
         return new ShardConfig(
                 directory.diskId(),
                 index,
-                config.shards(),
+                config.resources().shards(),
                 config.settings(),
-                config.maxValueBytes(),
-                config.maxSiblings(),
-                config.recordCacheBytes() / config.shards(),
+                config.limits().maxValueBytes(),
+                config.limits().maxSiblings(),
+                config.resources().recordCacheBytes() / config.resources().shards(),
                 OPERATIONS_MAX,
-                config.hintBytesMax() / config.shards(),
-                config.maxConcurrentTransfers(),
+                config.limits().hintBytesMax() / config.resources().shards(),
+                config.rebalance().maxConcurrentTransfers(),
                 config.lifetimes());
     }
 
@@ -389,11 +412,11 @@ final class Node {
      * loop.
      */
     void close() throws InterruptedException, IOException {
-        log.info("node stops lingerMillis={}", config.lingerMillis());
+        log.info("node stops lingerMillis={}", config.listeners().lingerMillis());
         isStopping = true;
-        if (config.lingerMillis() > 0) {
+        if (config.listeners().lingerMillis() > 0) {
             http.leave();
-            Thread.sleep(config.lingerMillis());
+            Thread.sleep(config.listeners().lingerMillis());
         }
         http.close(GRACE_MILLIS);
         internode.close();

@@ -1,6 +1,8 @@
 package dev.stator.node;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.stator.node.config.MemoryShares;
+import dev.stator.node.config.NodeConfig;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -74,7 +74,15 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry(
                     "http.admin",
                     Set.of("version", "message", "port", "view", "kernel", "http.message", "http.connection", "http")),
-            Map.entry("tls", Set.of("version", "message", "port", "kernel")));
+            Map.entry("tls", Set.of("version", "message", "port", "kernel")),
+            Map.entry("system", Set.of("port", "kernel")),
+            Map.entry("config", Set.of("kernel", "http")),
+            Map.entry(
+                    "metrics",
+                    Set.of("message", "port", "view", "antientropy", "kernel", "wire", "rocks", "tls", "system")),
+            Map.entry(
+                    "control",
+                    Set.of("message", "view", "rollback", "kernel", "wire", "linkwire", "rocks", "tls", "config")));
 
     ArchitectureTest() {
         super("dev.stator.node", Set.of("dev.stator.ring"), MAP);
@@ -107,8 +115,9 @@ class ArchitectureTest extends ArchitectureRules {
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
         onlyIn(Set.of("rocks"), "org.rocksdb..").check(moduleClasses());
-        onlyIn(httpAnd("wire", "linkwire", "tls", ""), "io.netty..").check(moduleClasses());
-        onlyIn(httpAnd("wire", ""), "com.fasterxml..").check(moduleClasses());
+        onlyIn(httpAnd("wire", "linkwire", "tls", "system", "metrics", "control", ""), "io.netty..")
+                .check(moduleClasses());
+        onlyIn(httpAnd("wire", "control"), "com.fasterxml..").check(moduleClasses());
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.stator.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.NodeConfig;
+import dev.stator.node.config.NodeConfig;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.Manifest;
 import java.nio.file.Files;
@@ -27,9 +27,9 @@ class NodePropertiesTest {
         assertThat(config.settings().readQuorum()).isEqualTo(1);
         assertThat(config.settings().writeQuorum()).isEqualTo(3);
         assertThat(config.settings().partitions()).isEqualTo(64);
-        assertThat(config.maxValueBytes()).isEqualTo(65536);
-        assertThat(config.maxSiblings()).isEqualTo(10);
-        assertThat(config.hintBytesMax()).isEqualTo(1 << 20);
+        assertThat(config.limits().maxValueBytes()).isEqualTo(65536);
+        assertThat(config.limits().maxSiblings()).isEqualTo(10);
+        assertThat(config.limits().hintBytesMax()).isEqualTo(1 << 20);
     }
 
     /** The operator omits the default from the configuration of its pods, so nodes must have the same default. */
@@ -41,7 +41,7 @@ class NodePropertiesTest {
         Files.writeString(file, silent);
 
         assertThat(silent).doesNotContain("hintBytesMax");
-        assertThat(NodeConfig.read(file).hintBytesMax())
+        assertThat(NodeConfig.read(file).limits().hintBytesMax())
                 .isEqualTo(started(store).hintBytesMax())
                 .isEqualTo(store.getSpec().hintedHandoff().bytesMax());
     }
@@ -50,7 +50,7 @@ class NodePropertiesTest {
     void keysOutsideTheManifestReachTheNode() throws Exception {
         NodeConfig config = started(store("{nodePools: [{name: std, replicas: 3}]}"));
 
-        assertThat(config.diskCapacityBytes()).isEqualTo(1_000_000);
+        assertThat(config.limits().diskCapacityBytes()).isEqualTo(1_000_000);
         assertThat(config.lifetimes().tombstoneMillis()).isEqualTo(3_000);
         assertThat(config.lifetimes().sweepMillis()).isEqualTo(2_000);
     }

@@ -1,7 +1,5 @@
 package dev.stator.node.kernel;
 
-import dev.stator.node.AdaptiveBudget;
-import dev.stator.node.SharedBudget;
 import dev.stator.node.antientropy.PassProgress;
 import dev.stator.node.handoff.HintBook;
 import dev.stator.node.message.Arc;
@@ -31,6 +29,8 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
+import dev.stator.node.system.AdaptiveBudget;
+import dev.stator.node.system.SharedBudget;
 import dev.stator.node.transfer.Transfers;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;

@@ -2,7 +2,7 @@ package dev.stator.node.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.AdaptiveBudget;
+import dev.stator.node.system.AdaptiveBudget;
 import org.junit.jupiter.api.Test;
 
 /** A job that takes whatever it gets, beside 1,000 requests a second whose latency depends on the job's rate. */

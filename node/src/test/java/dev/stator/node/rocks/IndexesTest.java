@@ -2,7 +2,6 @@ package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.stator.node.AdaptiveBudget;
 import dev.stator.node.message.Arc;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.Change.LeafId;
@@ -11,6 +10,7 @@ import dev.stator.node.port.MemoryTables;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
+import dev.stator.node.system.AdaptiveBudget;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;

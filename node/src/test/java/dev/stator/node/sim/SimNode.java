@@ -2,8 +2,6 @@ package dev.stator.node.sim;
 
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
-import dev.stator.node.AdaptiveBudget;
-import dev.stator.node.SharedBudget;
 import dev.stator.node.kernel.ClusterEvents;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
@@ -22,6 +20,8 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.rollback.DiskHistory;
 import dev.stator.node.rollback.GatedNetwork;
+import dev.stator.node.system.AdaptiveBudget;
+import dev.stator.node.system.SharedBudget;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;

@@ -1,0 +1,118 @@
+package dev.stator.node.system;
+
+import dev.stator.node.port.BackgroundBudget;
+import dev.stator.node.port.Clock;
+
+/**
+ * The background budget of a node, which its shards share:
+ *
+ * <ol>
+ *   <li>Every {@value #WINDOW_MILLIS} ms the rate halves if more than one request in a hundred was slow.
+ *   <li>Otherwise it grows by a tenth, as long as background work uses it.
+ *   <li>It never falls below a floor, so every job ends.
+ *   <li>A second after the last request there is no limit.
+ * </ol>
+ */
+public final class AdaptiveBudget implements BackgroundBudget {
+    private static final long WINDOW_MILLIS = 250;
+    private static final long SECOND_NANOS = 1_000_000_000;
+    private static final long FLOOR_BYTES_PER_SHARD = 512 << 10;
+    /** Work that begins beside users begins at so many times the floor. */
+    private static final int FLOORS_AT_FIRST = 2;
+
+    private final Clock clock;
+    private final long floorBytes;
+    private volatile long targetNanos;
+    private long rateBytes;
+    private long usedUntil;
+    private long paidUntil;
+    private long windowBegan;
+    private long requests;
+    private long slow;
+    private long spentBytes;
+    private boolean isBusy;
+    private boolean isQuiet = true;
+
+    public AdaptiveBudget(Clock clock, int shards, int targetP99Millis) {
+        this.clock = clock;
+        this.floorBytes = FLOOR_BYTES_PER_SHARD * Math.max(2, shards);
+        this.rateBytes = FLOORS_AT_FIRST * floorBytes;
+        this.windowBegan = clock.monotonic().nanos();
+        this.usedUntil = windowBegan;
+        this.paidUntil = windowBegan;
+        target(targetP99Millis);
+    }
+
+    /** Changes the latency above which work always slows down. Any thread. */
+    public void target(int p99Millis) {
+        targetNanos = p99Millis * 1_000_000L;
+    }
+
+    @Override
+    public long targetNanos() {
+        return targetNanos;
+    }
+
+    @Override
+    public synchronized void observed(int moreRequests, int moreSlow) {
+        long now = clock.monotonic().nanos();
+        usedUntil = now + SECOND_NANOS;
+        requests += moreRequests;
+        slow += moreSlow;
+        if (now - windowBegan >= WINDOW_MILLIS * 1_000_000) {
+            endWindow((long) ((double) spentBytes * SECOND_NANOS / (now - windowBegan)));
+            windowBegan = now;
+        }
+    }
+
+    private void endWindow(long spentPerSecond) {
+        isBusy = 100 * slow > requests;
+        isQuiet = spentPerSecond <= floorBytes * 3 / 2;
+        if (isBusy) {
+            rateBytes = Math.max(floorBytes, rateBytes / 2);
+        } else if (2 * spentPerSecond >= rateBytes || rateBytes < FLOORS_AT_FIRST * floorBytes) {
+            rateBytes += rateBytes / 10;
+        } else {
+            rateBytes = Math.max(FLOORS_AT_FIRST * floorBytes, rateBytes - rateBytes / 20);
+        }
+        requests = 0;
+        slow = 0;
+        spentBytes = 0;
+    }
+
+    @Override
+    public synchronized long spend(long bytes) {
+        long now = clock.monotonic().nanos();
+        if (!hasUsers(now)) {
+            return 0;
+        }
+        spentBytes += bytes;
+        long debtNanos = Math.max(0, paidUntil - now) + (long) ((double) bytes * SECOND_NANOS / rateBytes);
+        paidUntil = now + Math.min(SECOND_NANOS, debtNanos);
+        return (paidUntil - now) / 1_000_000;
+    }
+
+    @Override
+    public synchronized void count(long bytes) {
+        spentBytes += hasUsers(clock.monotonic().nanos()) ? bytes : 0;
+    }
+
+    private boolean hasUsers(long now) {
+        return usedUntil - now > 0;
+    }
+
+    @Override
+    public synchronized long bytesPerSecond() {
+        return hasUsers(clock.monotonic().nanos()) ? rateBytes : UNLIMITED;
+    }
+
+    @Override
+    public synchronized boolean isBusy() {
+        return isBusy && hasUsers(clock.monotonic().nanos());
+    }
+
+    @Override
+    public synchronized boolean isQuiet() {
+        return isQuiet;
+    }
+}
