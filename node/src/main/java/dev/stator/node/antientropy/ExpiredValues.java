@@ -5,8 +5,10 @@ import dev.stator.node.port.Clock;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.RecordReader;
+import dev.stator.node.version.Dot;
 import dev.stator.node.version.ExpiryTombstone;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
@@ -14,11 +16,15 @@ import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes expired values while this node's disk fills up, as {@link AntiEntropyPass} finds them (PROTOCOL rule 21).
  * Their purge would take days. Each value becomes an {@link ExpiryTombstone}, which the other owners get too.
+ *
+ * <p>Another owner may hold a renewal that this node has missed. So the node first asks all owners in reach, and only
+ * once no renewal can still be under way (PROTOCOL rule 43).
  *
  * <p>A clock that is ahead would delete values too early, on all owners. So a node does nothing while its clock is off,
  * or cannot have been compared: just after its start, or while most owners are out of reach.
@@ -27,14 +33,12 @@ final class ExpiredValues {
     /** After this time, gossip has compared the clock with those of other nodes. */
     private static final long CLOCK_CHECK_MILLIS = 10_000;
 
-    /** A clock that is not found to be off may still be ahead of others by less than this. */
-    private static final long MARGIN_MILLIS = 1_000;
-
     private final AntiEntropyContext context;
     private final Clock clock;
     private final List<Key> found = new ArrayList<>();
     private @Nullable ClusterView view;
     private Clock.Ticks clockChecked;
+    private boolean isAnySilent; // an owner has not answered since the last page, so its further keys are left
 
     ExpiredValues(AntiEntropyContext context) {
         this.context = context;
@@ -55,22 +59,24 @@ final class ExpiredValues {
 
     /** The pass has found this record. Returns whether {@link #deleteFound} will delete values of it. */
     boolean check(Key key, StoredRecord record) {
-        boolean isDue = withoutExpired(key, record.state()) != record.state();
+        boolean isDue = withoutExpired(key, record.state(), settledBy(), Set.of()) != record.state();
         if (isDue) {
             found.add(key);
         }
         return isDue;
     }
 
-    private KeyState withoutExpired(Key key, KeyState state) {
+    private long settledBy() {
+        return context.horizon().now() - Renewal.SETTLED_MILLIS;
+    }
+
+    private KeyState withoutExpired(Key key, KeyState state, long expiredBy, Set<Dot> renewed) {
         ClusterView now = view;
         if (now == null || !isSpaceShort() || now.isClockOff() || clockChecked.isAfter(clock.monotonic())) {
             return state;
         }
         KeyState next = ExpiryTombstone.replacing(
-                state,
-                context.horizon().now() - MARGIN_MILLIS,
-                context.horizon().limits());
+                state, expiredBy, renewed, context.horizon().limits());
         return next != state && reachesMostOwners(now, key) ? next : state;
     }
 
@@ -88,13 +94,27 @@ final class ExpiredValues {
         }
         List<Key> keys = List.copyOf(found);
         found.clear();
-        BoundedJobs.readEach(keys, this::delete, () -> context.records().sync(Storage.Progress.whenDurable(then)));
+        isAnySilent = false;
+        BoundedJobs.readEach(keys, this::askOwners, () -> context.records().sync(Storage.Progress.whenDurable(then)));
     }
 
-    private void delete(Key key, Runnable ended) {
+    private void askOwners(Key key, Runnable ended) {
+        ClusterView now = view;
+        if (now == null || isAnySilent || !reachesMostOwners(now, key)) {
+            ended.run();
+            return;
+        }
+        long expiredBy = settledBy();
+        LaterExpiries.ask(context, now, key, expiredBy, renewed -> {
+            isAnySilent |= renewed.isSilent();
+            renewed.dots().ifPresentOrElse(dots -> delete(key, expiredBy, dots, ended), ended);
+        });
+    }
+
+    private void delete(Key key, long expiredBy, Set<Dot> renewed, Runnable ended) {
         RecordReader taker = RecordReader.of(
                 record -> {
-                    KeyState next = withoutExpired(key, record.state());
+                    KeyState next = withoutExpired(key, record.state(), expiredBy, renewed);
                     if (next != record.state()) {
                         context.telemetry().count(Telemetry.Counter.EXPIRED_DELETED);
                         context.records().write(key, record.withState(next), false, sending(key, next));

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -80,8 +81,9 @@ public final class Coordinator {
         context.writeReport = to;
     }
 
-    /** {@code hasOlderLink} tells whether a linked store runs a release without a feature (PROTOCOL rule 40). */
-    public void refuseWhile(Predicate<Feature> hasOlderLink) {
+    /** @param hasOlderLink tells whether a linked store runs a release without a feature (PROTOCOL rule 40) */
+    public void heedLinks(BooleanSupplier isLinked, Predicate<Feature> hasOlderLink) {
+        context.isLinked = isLinked;
         context.hasOlderLink = hasOlderLink;
     }
 

@@ -22,6 +22,7 @@ import dev.stator.node.port.Timers;
 import dev.stator.node.record.Records;
 import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 final class OperationContext {
     /** How many hedge times a put waits for a slow owner. */
     private static final int PATIENCE = 10;
+
+    /** A renewal in a linked store arrives only when the link is up. */
+    private static final long LINKED_SETTLED_MILLIS = 86_400_000;
 
     private static final long UNCONNECTED_PATIENCE_MILLIS = 500;
     private static final long ALIVE_PATIENCE_MILLIS = 2000;
@@ -70,6 +75,7 @@ final class OperationContext {
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     Consumer<Key> writeReport = key -> {};
     Predicate<Feature> hasOlderLink = feature -> false;
+    BooleanSupplier isLinked = () -> false;
     private @Nullable ClusterView view;
 
     OperationContext(
@@ -145,6 +151,11 @@ final class OperationContext {
         } else {
             network.send(diskId, request);
         }
+    }
+
+    DecisionTime time(ClusterView now) {
+        long settledMillis = isLinked.getAsBoolean() ? LINKED_SETTLED_MILLIS : Renewal.SETTLED_MILLIS;
+        return new DecisionTime(clock.wall().millis(), !now.isClockOff(), settledMillis);
     }
 
     /** Does a member or a linked store run a release without this operation (PROTOCOL rule 40)? */
@@ -264,10 +275,10 @@ final class OperationContext {
     /**
      * Why this node leaves the write to another one, before anything is done (PROTOCOL rule 8); null if it coordinates.
      * With little disk space it leaves puts to others, and takes them only if all others refuse and the disk is not
-     * full. It never leaves deletes. With a wrong clock it leaves writes that need a stamp (PROTOCOL rule 17).
+     * full. It never leaves deletes. With a wrong clock it leaves renewals, and writes that need a stamp (PROTOCOL rule 17).
      */
     Reply.@Nullable Reason reluctance(ClusterView view, ClientWrite write, Attempt attempt) {
-        if (settings.keepsLastOnly() && view.isClockOff() && !attempt.isLast()) {
+        if ((settings.keepsLastOnly() || write.operation().renews()) && view.isClockOff() && !attempt.isLast()) {
             telemetry.count(Telemetry.Counter.CLOCK_OFF);
             return Reply.Reason.CLOCK;
         }

@@ -3,9 +3,11 @@ package dev.stator.node.coordinator;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.Actor;
+import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.FieldChange;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
 import java.util.List;
@@ -21,7 +23,41 @@ final class PatchDecision {
 
     private PatchDecision() {}
 
-    static WriteDecision of(ClientWrite write, FieldChange.Knowledge knowledge, long now, int bytesMax) {
+    /** @param all the own state, merged with the answers */
+    static WriteDecision of(
+            ClientWrite write,
+            KeyState own,
+            KeyState all,
+            ReadBeforeWriteDecision asked,
+            DecisionTime time,
+            int bytesMax) {
+        long now = time.now();
+        KeyState renewed = write.operation().renews() ? Renewal.of(all, now, write.expires(now)) : all;
+        DottedSet seen = asked.ownBefore().map(asked::mergedWith).orElse(all).known();
+        long droppedBy = hasTooManyExpired(all, time.expiredBy(), bytesMax)
+                ? time.expiredBy()
+                : asked.hasAllInReach() ? time.settledBy() : 0;
+        return of(
+                write,
+                new FieldChange.Knowledge(renewed, seen, asked.ofAllOwners(own), time.expiredBy(), droppedBy),
+                now,
+                bytesMax);
+    }
+
+    /** More than an object may have. These do not wait for renewals, or short TTLs would grow the record without bound. */
+    private static boolean hasTooManyExpired(KeyState state, long expiredBy, int bytesMax) {
+        int fields = 0;
+        long bytes = 0;
+        for (Version version : state.live()) {
+            if (version.sibling().role() == FieldRole.FIELD && version.sibling().expires() <= expiredBy) {
+                fields++;
+                bytes += version.sibling().size();
+            }
+        }
+        return fields > FieldChange.FIELDS_MAX || bytes > bytesMax;
+    }
+
+    private static WriteDecision of(ClientWrite write, FieldChange.Knowledge knowledge, long now, int bytesMax) {
         KeyState state = knowledge.state();
         for (Version version : state.live()) {
             Sibling sibling = version.sibling();

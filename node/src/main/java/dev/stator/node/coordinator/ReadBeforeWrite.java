@@ -22,10 +22,10 @@ import java.util.Map;
  *   <li>If owners have been full, the fallbacks are asked for their hints first.
  *   <li>The nearest owners are asked, one more after each refusal, and all after the hedge time or if a fallback was
  *       silent.
- *   <li>If owners are slow, a write without a condition goes on with the answers that it has.
+ *   <li>If owners are slow, a write that needs no quorum goes on with the answers that it has.
  * </ol>
  *
- * <p>A cleanup asks all owners, and waits for them until the hedge time (rule 39).
+ * <p>A cleanup asks all owners if most are in reach, and waits for these until the hedge time (rules 39 and 43).
  */
 final class ReadBeforeWrite {
     /** The operation that asks. It stops the asking when it goes on. */
@@ -84,10 +84,7 @@ final class ReadBeforeWrite {
         }
         asked.addHints(hints, route.readers().contains(context.self()) ? List.of(context.self()) : List.of());
         notAsked = context.otherReaders(route);
-        boolean asksAll = plan.isCleanup() && canAskAll();
-        if (asksAll) {
-            asked.askAll(notAsked.size());
-        }
+        boolean asksAll = plan.isCleanup() && awaitAllInReach();
         if (isDone()) {
             driver.asked();
             return;
@@ -109,8 +106,18 @@ final class ReadBeforeWrite {
         });
     }
 
-    private boolean canAskAll() {
-        return route.placement().move().isEmpty() && notAsked.stream().allMatch(route.view()::isReachable);
+    /** Returns false if this node and the others in reach are no majority of the owners. */
+    private boolean awaitAllInReach() {
+        List<DiskId> inReach =
+                notAsked.stream().filter(route.view()::isReachable).toList();
+        boolean isMajority = 2 * (inReach.size() + 1) > route.readers().size();
+        if (isMajority) {
+            asked.askAll(
+                    inReach,
+                    inReach.size() == notAsked.size()
+                            && route.placement().move().isEmpty());
+        }
+        return isMajority;
     }
 
     private int farthestMillis() {

@@ -26,7 +26,8 @@ final class ReadBeforeWriteDecision {
     private HintAnswers searched = HintAnswers.NOT_NEEDED;
     private List<DiskId> ownersHere = List.of();
     private @Nullable KeyState ownBefore;
-    private int otherOwners = -1; // if all of them are asked
+    private @Nullable List<DiskId> awaited; // by a cleanup
+    private boolean isEveryOwnerAwaited;
 
     /** @param wanted how many other owners must answer */
     ReadBeforeWriteDecision(int wanted) {
@@ -46,18 +47,28 @@ final class ReadBeforeWriteDecision {
         return Optional.ofNullable(ownBefore);
     }
 
-    /** All other owners are asked, although fewer answers are enough (PROTOCOL rule 39). */
-    void askAll(int count) {
-        otherOwners = count;
+    /**
+     * A cleanup asks all other owners in reach, although fewer answers are enough (PROTOCOL rules 39 and 43).
+     *
+     * @param isEveryOwner whether no owner is out of reach, and none is joining
+     */
+    void askAll(List<DiskId> inReach, boolean isEveryOwner) {
+        awaited = inReach;
+        isEveryOwnerAwaited = isEveryOwner;
     }
 
     boolean awaitsFurtherOwners() {
-        return answers.size() < otherOwners;
+        return awaited != null && !answers.keySet().containsAll(awaited);
+    }
+
+    /** Were all owners in reach asked, and have they answered? */
+    boolean hasAllInReach() {
+        return awaited != null && !awaitsFurtherOwners();
     }
 
     /** The states of all owners; empty unless all were asked and have answered. */
     List<KeyState> ofAllOwners(KeyState own) {
-        return answers.size() == otherOwners
+        return isEveryOwnerAwaited && hasAllInReach()
                 ? Stream.concat(Stream.of(own), answers.values().stream()).toList()
                 : List.of();
     }

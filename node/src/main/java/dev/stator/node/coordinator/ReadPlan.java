@@ -9,18 +9,18 @@ import dev.stator.node.version.ShortContext;
  * Whom a write asks before it is decided, and for what (PROTOCOL §1, rules 18, 36 and 37). {@link ReadBeforeWrite}
  * follows it. Pure.
  *
- * @param others how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition, or 0; one
+ * @param others how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition or a renewal, or 0; one
  *     more if a fallback coordinates
  * @param readsFirst whether the write depends on what other nodes know, also in their hints
  * @param needsQuorum whether the write is rejected with fewer than R answers. Otherwise it does not wait for slow owners
  * @param needsValues whether the answers have the bytes of values
- * @param isCleanup whether all owners are asked, if that is possible, to drop field tombstones (rule 39)
+ * @param isCleanup whether all owners in reach are asked, to drop field tombstones and expired fields (rules 39 and 43)
  */
 record ReadPlan(int others, boolean readsFirst, boolean needsQuorum, boolean needsValues, boolean isCleanup) {
     private static final int PATCHES_PER_CLEANUP = 4;
 
     static ReadPlan of(CoordinatorSettings settings, ClientWrite write, Attempt attempt, boolean isOwner) {
-        boolean needsQuorum = !write.condition().isNone();
+        boolean needsQuorum = !write.condition().isNone() || write.operation().renews();
         boolean asksAsPlain = settings.keepsLastOnly() ? attempt.askFirst() : asksAsPlain(write, attempt);
         int owners = asksAsPlain ? settings.askQuorum() : 1;
         if (needsQuorum) {
@@ -41,12 +41,26 @@ record ReadPlan(int others, boolean readsFirst, boolean needsQuorum, boolean nee
                 || attempt.askFirst();
     }
 
-    /** Does a delete's context cover versions of an object that its coordinator has not seen (PROTOCOL rule 39)? */
-    static boolean mayLackFieldTombstones(ClientWrite write, KeyState own) {
+    /** The same plan, for a touch whose coordinator lacks values that others have. */
+    ReadPlan withValues() {
+        return new ReadPlan(others, readsFirst, needsQuorum, true, isCleanup);
+    }
+
+    /** Does the own record show that a write with a context must ask the other owners after all? */
+    static boolean mustAsk(ClientWrite write, KeyState own, SiblingLimits limits, long now) {
+        return write.isDelete() ? mayLackFieldTombstones(write, own) : mayLackRenewals(write, own, limits, now);
+    }
+
+    /** The context covers versions of an object that the coordinator has not seen (PROTOCOL rule 39). */
+    private static boolean mayLackFieldTombstones(ClientWrite write, KeyState own) {
         return own.hasFields()
-                && write.isDelete()
                 && write.context()
                         .filter(seen -> !own.known().containsAll(seen.dots()))
                         .isPresent();
+    }
+
+    /** At the limit on siblings, the write would replace values that have expired here (PROTOCOL rule 43). */
+    private static boolean mayLackRenewals(ClientWrite write, KeyState own, SiblingLimits limits, long now) {
+        return write.context().isPresent() && limits.mayRefuse(own) && own.at(now) != own;
     }
 }

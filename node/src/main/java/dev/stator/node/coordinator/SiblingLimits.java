@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * How much a key may hold of concurrent writes (PROTOCOL rule 13). All stored values count, also those of an object,
@@ -67,10 +68,14 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
                 store.siblingsMax(), store.siblingBytesMax(), FIELDS_MAX, FIELD_BYTES_MAX, isClockRight);
     }
 
+    boolean mayRefuse(KeyState own) {
+        return own.live().size() >= Math.min(siblingsMax, fieldsMax)
+                || own.valueSize() >= Math.min(bytesMax, fieldBytesMax);
+    }
+
     /** Returns why the key does not take these versions under this context; empty if it does. */
     Optional<WriteDecision.TooManySiblings> refusal(KeyState own, CausalContext context, List<Sibling> added) {
-        if (own.live().size() < Math.min(siblingsMax, fieldsMax)
-                && own.valueSize() < Math.min(bytesMax, fieldBytesMax)) {
+        if (!mayRefuse(own)) {
             return Optional.empty();
         }
         Set<Version> replaced = new HashSet<>(own.replacedBy(context));
@@ -101,16 +106,18 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
     /**
      * Returns the context with the writes that have expired. A context covers all fields of a patch or none, so a patch
      * counts only once its last field has expired.
+     *
+     * @param all the own state, merged with those of a read quorum, which may have renewals
      */
-    CausalContext withExpired(CausalContext context, KeyState own, long now) {
+    CausalContext withExpired(CausalContext context, KeyState own, KeyState all, long now) {
         if (!replacesExpired) {
             return context;
         }
         List<Version> values =
                 own.live().stream().filter(one -> one.sibling().isValue()).toList();
         Set<WriteIdentity> lasting = new HashSet<>();
-        values.stream()
-                .filter(one -> one.sibling().expires() > now)
+        Stream.concat(values.stream(), all.live().stream())
+                .filter(one -> one.sibling().isValue() && one.sibling().expires() > now)
                 .forEach(one -> lasting.add(one.sibling().identity()));
         return context.union(CausalContext.ofVersions(values.stream()
                 .filter(one -> !lasting.contains(one.sibling().identity()))

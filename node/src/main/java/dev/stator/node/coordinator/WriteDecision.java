@@ -5,11 +5,11 @@ import dev.stator.node.message.Condition;
 import dev.stator.node.message.Operation;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
-import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.EntityTag;
 import dev.stator.node.version.FieldChange;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.version.ShortContext;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * What a write does to a key that has just been taken (PROTOCOL §1, rules 12, 13, 18 and 19). It depends on the
  * request, the own record and the answers of other owners. The checks run in this order: the same write again, the
  * condition, a delete of nothing, the limit on siblings, a new version. After the first two, {@link PatchDecision}
- * decides on a merge patch. Pure.
+ * decides on a merge patch, and a touch renews what it finds. Pure.
  */
 sealed interface WriteDecision {
     /** This write is here already. Its state is sent again, without a new dot (PROTOCOL rule 12). */
@@ -34,8 +34,8 @@ sealed interface WriteDecision {
 
     record ConditionFailed() implements WriteDecision {}
 
-    /** Too few answers: the condition cannot be checked (PROTOCOL rules 18 and 36). */
-    record ConditionUnchecked(int answers) implements WriteDecision {}
+    /** Too few answers for a condition or a renewal (PROTOCOL rules 18, 36 and 42). */
+    record TooFewAnswers(int answers) implements WriteDecision {}
 
     record TooManySiblings(int siblings, long bytes) implements WriteDecision {}
 
@@ -48,7 +48,10 @@ sealed interface WriteDecision {
     /** New versions of an object's fields, or their tombstones (PROTOCOL §7). */
     record NewFields(FieldChange change, List<KnownWrite> remembered) implements WriteDecision {}
 
-    /** A patch does not suit the key. */
+    /** The state after a touch, which may be the same as before (PROTOCOL §8). */
+    record Renewed(KeyState state) implements WriteDecision {}
+
+    /** A patch or a touch does not suit the key. */
     record Refused(WriteOutcome outcome) implements WriteDecision {}
 
     /** The decision by the rules of this store. */
@@ -58,16 +61,14 @@ sealed interface WriteDecision {
             KeyState own,
             boolean ownCounts,
             ReadBeforeWriteDecision asked,
-            long now,
-            boolean isClockRight) {
-        if (write.operation() instanceof Operation.MergePatch) {
+            DecisionTime time) {
+        long now = time.now();
+        if (write.operation() instanceof Operation.MergePatch || write.operation() instanceof Operation.Touch) {
             KeyState all = asked.mergedWith(own);
-            DottedSet seen =
-                    asked.ownBefore().map(asked::mergedWith).orElse(all).known();
-            FieldChange.Knowledge knowledge =
-                    new FieldChange.Knowledge(all, seen, asked.ofAllOwners(own), isClockRight ? now : 0);
             return early(write, own, all, ownCounts, asked, settings.readQuorum(), now)
-                    .orElseGet(() -> PatchDecision.of(write, knowledge, now, settings.objectBytesMax()));
+                    .orElseGet(() -> write.isPatch()
+                            ? PatchDecision.of(write, own, all, asked, time, settings.objectBytesMax())
+                            : ofTouch(write, all, now));
         }
         return settings.keepsLastOnly()
                 ? ofRegister(write, own, ownCounts, asked, settings.readQuorum(), now)
@@ -78,7 +79,13 @@ sealed interface WriteDecision {
                         asked,
                         settings.readQuorum(),
                         now,
-                        SiblingLimits.of(settings, isClockRight));
+                        SiblingLimits.of(settings, time.isClockRight()));
+    }
+
+    private static WriteDecision ofTouch(ClientWrite touch, KeyState all, long now) {
+        return all.at(now).values().isEmpty()
+                ? new Refused(new WriteOutcome.NothingToRenew())
+                : new Renewed(Renewal.of(all, now, touch.expires(now)));
     }
 
     /**
@@ -114,7 +121,7 @@ sealed interface WriteDecision {
         List<Sibling> added =
                 write.isPatch() ? FieldChange.versionsOf(write.sibling(now)) : List.of(write.sibling(now));
         if (!write.isDelete() && limits.refusal(own, context, added).isPresent()) {
-            context = limits.withExpired(context, own, now);
+            context = asked.isEnough() ? limits.withExpired(context, own, all, now) : context;
             Optional<TooManySiblings> refusal = limits.refusal(own, context, added);
             if (refusal.isPresent()) {
                 return refusal.get();
@@ -162,26 +169,28 @@ sealed interface WriteDecision {
         if (asked.fallbackThatKnows(write.identity()).isPresent()) {
             return Optional.of(new FetchSameWrite());
         }
-        if (!write.condition().isNone()) {
+        if (!write.condition().isNone() || write.operation().renews()) {
             int answers = asked.answered() + (ownCounts ? 1 : 0);
             if (answers < readQuorum) {
-                return Optional.of(new ConditionUnchecked(answers));
+                return Optional.of(new TooFewAnswers(answers));
             }
             if (!asked.isConclusive()) { // full owners are no witnesses
-                return Optional.of(new ConditionUnchecked(Math.min(answers, readQuorum - 1)));
+                return Optional.of(new TooFewAnswers(Math.min(answers, readQuorum - 1)));
             }
-            if (!holds(write.condition(), all.at(now).values())) {
-                return Optional.of(new ConditionFailed());
-            }
+        }
+        if (!write.condition().isNone() && !holds(write.condition(), all.at(now).values())) {
+            return Optional.of(new ConditionFailed());
         }
         return Optional.empty();
     }
 
-    static WriteOutcome refusal(WriteDecision decision, int readQuorum) {
+    static WriteOutcome refusal(WriteDecision decision, ClientWrite write, int readQuorum) {
         if (decision instanceof ConditionFailed) {
             return new WriteOutcome.ConditionFailed();
-        } else if (decision instanceof ConditionUnchecked unchecked) {
-            return new WriteOutcome.Rejected(WriteOutcome.Why.CONDITION_UNCHECKED, unchecked.answers(), readQuorum);
+        } else if (decision instanceof TooFewAnswers few) {
+            WriteOutcome.Why why =
+                    write.condition().isNone() ? WriteOutcome.Why.TOO_FEW_STORES : WriteOutcome.Why.CONDITION_UNCHECKED;
+            return new WriteOutcome.Rejected(why, few.answers(), readQuorum);
         } else if (decision instanceof TooManySiblings tooMany) {
             return new WriteOutcome.TooManySiblings(tooMany.siblings(), tooMany.bytes());
         } else if (decision instanceof NothingToDelete nothing) {

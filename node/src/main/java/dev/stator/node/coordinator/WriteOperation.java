@@ -1,6 +1,7 @@
 package dev.stator.node.coordinator;
 
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
@@ -17,8 +18,6 @@ import dev.stator.node.version.Dot;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.StoredRecord;
-import dev.stator.node.version.Version;
-import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import java.util.List;
@@ -27,14 +26,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put, patch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation}
+ * One put, patch, touch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation}
  * if this node is the fallback. Replies and timers then drive it through its phases:
  *
  * <ol>
- *   <li>ASKING: with fewer than W nodes in reach the write is rejected. A write without a context, or with a condition,
- *       asks other nodes what they know ({@link ReadBeforeWrite}). A put is never refused for missing reads.
+ *   <li>ASKING: with fewer than W nodes in reach the write is rejected. Other nodes are asked what they know, as the {@link ReadPlan} says. A put is never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
- *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
+ *       very write, its state is fetched first, and the key is taken again. A touch asks again if it lacks values. It is also taken again after a check that
  *       the client still waits ({@link RequesterCheck}), and while the node has no memory for large siblings.
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
@@ -58,9 +56,6 @@ final class WriteOperation {
         SPREADING,
         ENDED
     }
-
-    /** What this operation has decided: the state of the key with the write, and the acknowledgement. */
-    private record Made(KeyState state, CausalContext ack) {}
 
     private static final long ROOM_RETRY_MILLIS = 20;
 
@@ -104,8 +99,11 @@ final class WriteOperation {
     /** The only timer. It ends the operation at the deadline, and may run something before. */
     private Timers.Timer timer = Timers.Timer.NONE;
 
+    /** The time of the latest try to decide, in milliseconds since 1970. */
+    private long decidedAt;
+
     /** The decision; null until it is made. It is made once, and never changes. */
-    private @Nullable Made made;
+    private @Nullable DecidedWrite made;
 
     /** Replicates {@link #made} under the present ring; null outside of SPREADING. */
     private @Nullable ReplicaWrites spread;
@@ -228,7 +226,7 @@ final class WriteOperation {
     }
 
     private void take(Route route) {
-        if (plan.needsValues()) {
+        if (plan.needsValues() || write.operation().renews()) {
             records.takeWhole(key, taker(route));
         } else {
             records.take(key, taker(route));
@@ -284,6 +282,7 @@ final class WriteOperation {
             return;
         }
         Clock.Ticks now = context.clock.monotonic();
+        DecisionTime time = context.time(route.view());
         if (!isOwner && context.hints.isSealed()) {
             end(null, Reply.Reason.BUSY);
         } else if (now.isAfter(deadline)) {
@@ -292,19 +291,23 @@ final class WriteOperation {
             end(null, Reply.Reason.LATE);
         } else if (!presence.isCertain()) {
             presence.check(() -> take(route), () -> end(context.rejected(WriteOutcome.Why.LATE), null));
-        } else if (!hasAsked && ReadPlan.mayLackFieldTombstones(write, record.state())) {
+        } else if (!hasAsked && mustAsk(record, time)) {
             phase = Phase.ASKING;
             asked = new ReadBeforeWriteDecision(context.settings.askQuorum() - (isOwner ? 1 : 0));
             askOthers(route);
         } else {
             KeyState own = record.state().merge(fetched);
-            long wall = context.clock.wall().millis();
-            boolean isClockRight = !route.view().isClockOff();
             WriteDecision decision = isLost && !write.isPatch()
                     ? new WriteDecision.NewVersion(write.context().orElse(CausalContext.EMPTY), List.of())
-                    : WriteDecision.of(context.settings, write, own, isOwner, asked, wall, isClockRight);
+                    : WriteDecision.of(context.settings, write, own, isOwner, asked, time);
+            decidedAt = time.now();
             follow(route, record, decision);
         }
+    }
+
+    private boolean mustAsk(StoredRecord record, DecisionTime time) {
+        SiblingLimits limits = SiblingLimits.of(context.settings, time.isClockRight());
+        return !context.settings.keepsLastOnly() && ReadPlan.mustAsk(write, record.state(), limits, time.now());
     }
 
     private void follow(Route route, StoredRecord record, WriteDecision decision) {
@@ -318,10 +321,12 @@ final class WriteOperation {
             }
         } else if (decision instanceof WriteDecision.SameWrite same) {
             keep(route, record, record.state().merge(fetched), same.ack());
+        } else if (decision instanceof WriteDecision.Renewed renewed) {
+            renew(route, record, renewed.state());
         } else if (decision instanceof WriteDecision.FetchSameWrite) {
             fetch(route);
         } else {
-            end(WriteDecision.refusal(decision, context.settings.readQuorum()), null);
+            end(WriteDecision.refusal(decision, write, context.settings.readQuorum()), null);
         }
     }
 
@@ -352,11 +357,21 @@ final class WriteOperation {
         if (!memory.holdsSiblings(next)) {
             awaitRoom(route);
         } else if (next.isWhole()) {
-            made = new Made(next, put.ack());
+            made = decided(next, put.ack());
             KeyState toSend = plan.needsValues() ? next : next.withBytesOnlyOf(write.identity());
             spread(route, made).write(records, new StoredRecord(next, dot.actor()), toSend);
         } else {
             takeWhole(route, record);
+        }
+    }
+
+    /** A touch asks for metadata, and for values only if the answers have versions that this node lacks. */
+    private void renew(Route route, StoredRecord record, KeyState state) {
+        if (state.isWhole() || plan.needsValues()) {
+            keep(route, record, state, CausalContext.EMPTY);
+        } else {
+            plan = plan.withValues();
+            ask(route);
         }
     }
 
@@ -372,14 +387,22 @@ final class WriteOperation {
             takeWhole(route, record);
             return;
         }
-        context.telemetry.count(Telemetry.Counter.SAME_WRITE);
-        made = new Made(state, ack);
+        boolean isTouch = write.operation() instanceof Operation.Touch;
+        if (!isTouch) {
+            context.telemetry.count(Telemetry.Counter.SAME_WRITE);
+        }
+        KeyState toSend = isTouch && !plan.needsValues() ? state.withoutBytes() : state;
+        made = decided(state, ack);
         if (record.keeps(state)) {
-            spread(route, made).sync(records, state, state);
+            spread(route, made).sync(records, state, toSend);
         } else {
             context.versioning.observe(record, state.known());
-            spread(route, made).write(records, record.withState(state), state);
+            spread(route, made).write(records, record.withState(state), toSend);
         }
+    }
+
+    private DecidedWrite decided(KeyState state, CausalContext ack) {
+        return new DecidedWrite(write, state, ack, decidedAt);
     }
 
     /**
@@ -430,7 +453,7 @@ final class WriteOperation {
     }
 
     /** The timer that ends the write at its deadline runs since the key was taken. */
-    private ReplicaWrites spread(Route route, Made of) {
+    private ReplicaWrites spread(Route route, DecidedWrite decided) {
         stopAsking.run();
         phase = Phase.SPREADING;
         mayBeApplied = true;
@@ -438,7 +461,7 @@ final class WriteOperation {
             @Override
             public void kept(KeyState state, int owners, int hinted) {
                 emptyHints(route, state);
-                end(written(state, of.ack(), owners, hinted), null);
+                end(written(route, decided, owners, hinted), null);
             }
 
             @Override
@@ -467,13 +490,11 @@ final class WriteOperation {
         }
     }
 
-    private WriteOutcome written(KeyState state, CausalContext ack, int owners, int hinted) {
-        KeyState shown = state.valueSize() < Records.LARGE_BYTES ? state : state.withoutBytes(); // an object is copied
-        List<Version> values = shown.at(context.clock.wall().millis()).values();
-        int siblings = values.size();
-        WriteIdentity identity =
-                write.isPatch() && siblings == 1 ? values.get(0).sibling().identity() : write.identity();
-        return new WriteOutcome.Written(ack, identity, siblings, owners, hinted, context.settings.writeQuorum());
+    /** An older node that was first reached by this write has acknowledged a renewal without keeping it. */
+    private WriteOutcome written(Route route, DecidedWrite decided, int owners, int hinted) {
+        return write.operation().renews() && context.hasOlderNodes(route.view(), write.operation())
+                ? context.indeterminate(0)
+                : decided.written(context.clock.wall().millis(), owners, hinted, context.settings.writeQuorum());
     }
 
     private void awaitNewerRing(Route used) {

@@ -78,6 +78,8 @@ final class Router implements Resources {
                 keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
             } else if (method.equals(HttpMethod.PATCH)) {
                 keys.patch(key, headers, request.body(), timeout, client(request, deadline), then);
+            } else if (method.equals(HttpMethod.POST)) {
+                keys.touch(key, headers, request.body(), timeout, client(request, deadline), then);
             } else {
                 keys.delete(key, headers, timeout, client(request, deadline), then);
             }
@@ -127,7 +129,7 @@ final class Router implements Resources {
         boolean isKey = target instanceof Target.OfKey;
         boolean isBatch = target instanceof Target.OfBatch;
         if (isBatch ? !method.equals(HttpMethod.POST) : !Incoming.isRead(method) && !(isKey && isWrite(method))) {
-            String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, PATCH, DELETE" : "GET, HEAD";
+            String allowed = isBatch ? "POST" : isKey ? "GET, HEAD, PUT, PATCH, POST, DELETE" : "GET, HEAD";
             String capitals = method.name().toUpperCase(Locale.ROOT);
             String detail = List.of(allowed.split(", ")).contains(capitals)
                     ? "a method is written in capitals: send " + capitals + ", not " + method
@@ -146,6 +148,9 @@ final class Router implements Resources {
     }
 
     private static boolean isWrite(HttpMethod method) {
-        return method.equals(HttpMethod.PUT) || method.equals(HttpMethod.PATCH) || method.equals(HttpMethod.DELETE);
+        return method.equals(HttpMethod.PUT)
+                || method.equals(HttpMethod.PATCH)
+                || method.equals(HttpMethod.POST)
+                || method.equals(HttpMethod.DELETE);
     }
 }

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
  * parts. Headers that are meant for proxies, such as those of logins and traces, are none of the node's concern.
  */
 final class UnusedInput {
-    private static final String OF_WRITES = "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, "
-            + "Stator-Expires, Stator-Timeout, Stator-Deadline, If-Match and If-None-Match";
+    private static final String OF_WRITES =
+            "Stator-Context, Stator-Write-Id, Stator-Retry, Stator-Ttl, Stator-Ttl-Scope, "
+                    + "Stator-Expires, Stator-Timeout, Stator-Deadline, If-Match and If-None-Match";
     private static final List<String> STEMS_OF_WRITES =
             List.of("context", "writeid", "retry", "ttl", "expir", "timeout", "deadline");
     private static final Pattern UNENCODED = Pattern.compile("(?i)binary|[78]bit");
@@ -59,9 +60,11 @@ final class UnusedInput {
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
             case "stator-context", "stator-write-id", "stator-retry" -> Incoming.isRead(method);
-            case "stator-ttl" -> !writesValue;
+            case "stator-ttl" -> !takesBody(method);
+            case "stator-ttl-scope" ->
+                !method.equals(HttpMethod.PATCH) && onlyOnReads(method, "Stator-Ttl-Scope is only for a patch");
             case "content-md5" -> !takesBody(method);
-            case "stator-expires" -> !writesValue || head.headers().contains(Headers.TTL);
+            case "stator-expires" -> !takesBody(method) || head.headers().contains(Headers.TTL);
             case "content-digest", "repr-digest", "digest" ->
                 !takesBody(method) || Checksums.knownIn(value.toString()).isEmpty();
             // a program that copies a key may send all headers of the answer back

@@ -201,7 +201,7 @@ public final class Shard {
                 calls,
                 new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
-        coordinator.refuseWhile(links::isAnyWithout);
+        coordinator.heedLinks(() -> links.linkSet() != 0, links::isAnyWithout);
         replica.reportHandoffs(links::handedOff);
     }
 

@@ -102,6 +102,11 @@ public record ClientWrite(
         return takenIn != 0 ? takenIn : decided;
     }
 
+    /** When the TTL ends, in milliseconds since 1970. */
+    public long expires(long decided) {
+        return timeOr(decided) + ttlMillis;
+    }
+
     public VersionType type() {
         return operation.type().withTtl(ttlMillis);
     }

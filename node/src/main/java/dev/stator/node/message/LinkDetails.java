@@ -12,9 +12,9 @@ import java.util.Optional;
 public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links) {
     /**
      * Level 1 has these details, takes chunks, and answers with sums that W owners hold. Level 2 divides leaves into
-     * parts, and paces a backlog. Level 3 shows fields as one object.
+     * parts, and paces a backlog. Level 3 shows fields as one object. Level 4 keeps renewals.
      */
-    public static final int LEVEL = 3;
+    public static final int LEVEL = 4;
 
     /** Stands for the details of a node of level 0, which tells none. */
     public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of());
@@ -30,6 +30,7 @@ public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Na
     public static int levelOf(Feature feature) {
         return switch (feature) {
             case PATCHES -> 3;
+            case RENEWALS -> 4;
         };
     }
 

@@ -14,6 +14,11 @@ public sealed interface Operation {
         return false;
     }
 
+    /** Does it raise the expiry of the versions that a read quorum shows (PROTOCOL §8)? */
+    default boolean renews() {
+        return false;
+    }
+
     /** What all nodes must know before a store takes this operation. */
     default Optional<Feature> feature() {
         return Optional.empty();
@@ -35,8 +40,12 @@ public sealed interface Operation {
         }
     }
 
-    /** Merges the bytes into the object, as RFC 7396 says, and keeps versions that the coordinator may lack. */
-    record MergePatch() implements Operation {
+    /**
+     * Merges the bytes into the object, as RFC 7396 says, and keeps versions that the coordinator may lack.
+     *
+     * @param renews whether its TTL also renews the fields that it does not name
+     */
+    record MergePatch(boolean renews) implements Operation {
         @Override
         public VersionType type() {
             return new VersionType(FieldRole.MERGE_PATCH, "", 0);
@@ -49,7 +58,7 @@ public sealed interface Operation {
 
         @Override
         public Optional<Feature> feature() {
-            return Optional.of(Feature.PATCHES);
+            return Optional.of(renews ? Feature.RENEWALS : Feature.PATCHES);
         }
     }
 
@@ -63,6 +72,24 @@ public sealed interface Operation {
         @Override
         public Optional<Feature> feature() {
             return Optional.of(Feature.PATCHES);
+        }
+    }
+
+    /** Renews the values of the key, and makes no version. */
+    record Touch() implements Operation {
+        @Override
+        public VersionType type() {
+            return VersionType.NONE;
+        }
+
+        @Override
+        public boolean renews() {
+            return true;
+        }
+
+        @Override
+        public Optional<Feature> feature() {
+            return Optional.of(Feature.RENEWALS);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.stator.node.message;
 
 import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
 
 /**
@@ -12,12 +13,29 @@ public sealed interface WriteOutcome {
      * W distinct disks hold the write.
      *
      * @param context what the user has now seen
-     * @param identity of the write, and the ETag if the key shows only this version; after a patch, of the object
+     * @param identity of the write, and the ETag if the key shows only this version; after a patch or a touch, the ETag
      * @param siblings how many versions the key shows at the coordinator
      * @param owners how many of the disks are owners'; {@code hinted} counts the others
+     * @param renewedUntil after a renewal, when the first value that the key shows expires, or {@link Sibling#NEVER};
+     *     0 after other writes
      */
-    record Written(CausalContext context, WriteIdentity identity, int siblings, int owners, int hinted, int required)
-            implements WriteOutcome {}
+    record Written(
+            CausalContext context,
+            WriteIdentity identity,
+            int siblings,
+            int owners,
+            int hinted,
+            int required,
+            long renewedUntil)
+            implements WriteOutcome {
+        public Written(
+                CausalContext context, WriteIdentity identity, int siblings, int owners, int hinted, int required) {
+            this(context, identity, siblings, owners, hinted, required, 0);
+        }
+    }
+
+    /** A read quorum shows no value, so the touch wrote nothing. */
+    record NothingToRenew() implements WriteOutcome {}
 
     /** None of the asked owners knows the key, so the delete wrote nothing (PROTOCOL rule 19). */
     record NothingToDelete(int asked) implements WriteOutcome {}

@@ -16,7 +16,8 @@ public interface Telemetry {
     enum Operation {
         GET,
         PUT,
-        DELETE
+        DELETE,
+        TOUCH
     }
 
     enum Ending {

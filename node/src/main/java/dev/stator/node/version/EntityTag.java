@@ -7,15 +7,20 @@ public record EntityTag(String text) {
 
     /** @param values what the key shows: {@link KeyState#values} */
     public static EntityTag of(List<Version> values) {
+        return new EntityTag(identityOf(values).toString());
+    }
+
+    /** The identity that the ETag spells. */
+    public static WriteIdentity identityOf(List<Version> values) {
         if (values.isEmpty()) {
             throw new IllegalArgumentException("a key that shows nothing has no ETag");
         }
         if (values.size() == 1) {
-            return new EntityTag(values.get(0).sibling().identity().toString());
+            return values.get(0).sibling().identity();
         }
         ByteSink ids = new ByteSink(8 * values.size());
         values.stream().map(version -> version.sibling().identity()).sorted().forEach(write -> ids.int64(write.bits()));
-        return new EntityTag(new WriteIdentity(WriteIdentity.hash(ids.toByteArray())).toString());
+        return new WriteIdentity(WriteIdentity.hash(ids.toByteArray()));
     }
 
     public String quoted() {

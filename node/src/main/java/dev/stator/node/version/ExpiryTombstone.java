@@ -2,6 +2,7 @@ package dev.stator.node.version;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The tombstone that takes the place of an expired value on a nearly full disk (PROTOCOL rule 21). It replaces that one
@@ -14,12 +15,14 @@ public final class ExpiryTombstone {
     /**
      * Returns the state with a tombstone for each value that has expired by {@code now}; the same object if none has.
      * Such a tombstone is old when its value would be, so the key is purged no later.
+     *
+     * @param renewed the versions that another owner holds with a later expiry, and that stay
      */
-    public static KeyState replacing(KeyState state, long now, AgeLimits limits) {
+    public static KeyState replacing(KeyState state, long now, Set<Dot> renewed, AgeLimits limits) {
         List<KeyState> tombstones = new ArrayList<>(0);
         for (Version version : state.live()) {
             long expires = version.sibling().expires();
-            if (expires <= now) {
+            if (expires <= now && !renewed.contains(version.dot())) {
                 long time = Math.max(0, expires - (limits.expired() - limits.deleted()));
                 tombstones.add(of(version.dot(), Sibling.tombstone(identity(version.dot()), time)));
             }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -31,9 +32,11 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
      * @param state all that it and the asked owners know, with all bytes
      * @param seen the dots that the patch may replace
      * @param ofAllOwners the states of all owners of the key; empty unless each has answered
-     * @param expiredBy what has expired by this time is dropped; 0 if this node's clock is off
+     * @param expiredBy what has expired by this time no longer counts; 0 if this node's clock is off
+     * @param droppedBy fields that have expired by this time are dropped, since no owner has renewed them; or 0
      */
-    public record Knowledge(KeyState state, DottedSet seen, List<KeyState> ofAllOwners, long expiredBy) {}
+    public record Knowledge(
+            KeyState state, DottedSet seen, List<KeyState> ofAllOwners, long expiredBy, long droppedBy) {}
 
     /** Does a merge patch have a nested object, and so build on the current value of a field? */
     public static boolean isNested(byte[] patch) {
@@ -67,7 +70,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
                     ? old.role()
                     : value.equals(CompactJson.NULL) ? FieldRole.REMOVED : FieldRole.REPLACED;
             boolean isSettled = settled.contains(write) && !before.shows(write);
-            if (isSettled || old.expires() <= knowledge.expiredBy()) {
+            if (isSettled || old.expires() <= knowledge.droppedBy()) {
                 replaced.add(version.dot());
             } else if (next != old.role()) {
                 replaced.add(version.dot());
@@ -83,8 +86,13 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
                 added.add(field(patch, name, merged, patch.expires()));
             }
         });
-        boolean keepsExpiry = added.isEmpty() && patch.expires() == Sibling.NEVER && before.exists();
-        added.add(0, own(patch, keepsExpiry ? before.expiresWithout(members.keySet()) : patch.expires()));
+        boolean keepsExpiry = added.isEmpty() && before.exists(); // the TTL of the patch has no field to apply to
+        long ofEmptyObject = patch.expires() == Sibling.NEVER ? before.expires() : patch.expires();
+        added.add(
+                0,
+                own(
+                        patch,
+                        keepsExpiry ? before.expiresWithout(members.keySet()).orElse(ofEmptyObject) : patch.expires()));
         added.addAll(oldest(tombstones, keptTombstones, replaced));
         return new FieldChange(knowledge.state().without(replaced), CausalContext.EMPTY, added);
     }
@@ -109,6 +117,16 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
         }
         added.add(0, own(write, lastExpiry));
         return added;
+    }
+
+    /** When the last of what a write with a TTL sets expires; empty for a merge patch that sets no field. */
+    public static OptionalLong expiryOf(Sibling write) {
+        if (write.role() == FieldRole.WHOLE_OBJECT) {
+            return OptionalLong.of(versionsOf(write).get(0).expires());
+        }
+        boolean setsNoField = write.role() == FieldRole.MERGE_PATCH
+                && CompactJson.members(write.text()).values().stream().allMatch(CompactJson.NULL::equals);
+        return setsNoField ? OptionalLong.empty() : OptionalLong.of(write.expires());
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -140,13 +141,17 @@ public final class FieldObject {
         return last;
     }
 
-    /** When the last of the other fields expires. If there is none, it is when the object expires now. */
-    long expiresWithout(Set<String> names) {
+    /** When the object expires now. */
+    long expires() {
+        return expires;
+    }
+
+    /** When the last of the other fields expires; empty if there is none. */
+    OptionalLong expiresWithout(Set<String> names) {
         return fields.entrySet().stream()
                 .filter(field -> !names.contains(field.getKey()))
                 .mapToLong(field -> lastExpiry(field.getValue()))
-                .max()
-                .orElse(expires);
+                .max();
     }
 
     /** The expiries of those fields that have one, by name. A joined value lasts as long as one of its parts. */

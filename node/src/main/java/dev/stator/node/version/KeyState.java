@@ -157,13 +157,13 @@ public final class KeyState {
 
     /**
      * Do the times of the versions suggest that users see other values than at this moment (milliseconds since 1970)?
-     * It is a guess: clocks differ, and a version may reach a replica long after it was made.
+     * It is a guess: clocks differ, and a version may reach a replica long after it was made. A renewal has no time, so each counts.
      */
     public boolean seemsChangedSince(long millis) {
         for (Version version : live) {
             Sibling sibling = version.sibling();
             boolean mayLeaveOthers = live.size() > 1 && sibling.expires() != Sibling.NEVER;
-            if (sibling.time() >= millis || mayLeaveOthers && sibling.expires() >= millis) {
+            if (sibling.time() >= millis || (mayLeaveOthers || sibling.isRenewed()) && sibling.expires() >= millis) {
                 return true;
             }
         }
@@ -252,7 +252,7 @@ public final class KeyState {
         return found;
     }
 
-    /** The join of two states (PROTOCOL §1). Of two copies of a version, the one with bytes is kept. */
+    /** The join of two states (PROTOCOL §1). Two copies of a version are {@link Sibling#joined}. */
     public KeyState merge(KeyState other) {
         if (this == other || other.isAbsent()) {
             return this;
@@ -310,7 +310,8 @@ public final class KeyState {
         int byClock = Long.compare(mine.dot().counter(), theirs.dot().counter());
         int order = byClock != 0 ? byClock : mine.dot().compareTo(theirs.dot());
         if (order == 0) {
-            return same(mine, theirs) == mine ? this : other;
+            Version kept = same(mine, theirs);
+            return kept == mine ? this : kept == theirs ? other : new KeyState(known, List.of(kept), recent);
         }
         return order > 0 ? this : other;
     }
@@ -323,7 +324,8 @@ public final class KeyState {
                 || !one.identity().equals(two.identity())) {
             throw new DotConflictException(mine.dot(), one, two);
         }
-        return one.hasBytes() ? mine : theirs;
+        Sibling kept = one.joined(two);
+        return kept == one ? mine : kept == two ? theirs : new Version(mine.dot(), kept);
     }
 
     public record Put(KeyState state, Version made, CausalContext ack) {}

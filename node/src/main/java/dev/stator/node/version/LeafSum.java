@@ -19,8 +19,8 @@ public record LeafSum(long high, long low) {
     private static final int VERSION_BYTES = 33;
 
     /**
-     * What one record adds: the hash of its key, and of dot, kind and content hash of each live version. Other
-     * knowledge is left out, so owners with equal live dots have equal sums. A key without live versions adds nothing.
+     * What one record adds: the hash of its key, and of dot, kind and content hash of each live version, and of the expiry of a renewed one. Other
+     * knowledge is left out, so owners with equal live versions have equal sums. A key without live versions adds nothing.
      */
     public static LeafSum of(Key key, KeyState state) {
         if (state.live().isEmpty()) {
@@ -34,6 +34,9 @@ public record LeafSum(long high, long low) {
             sink.int64(dot.actor().incarnation()).int64(dot.actor().seq()).int64(dot.counter());
             sink.int8(version.sibling().isValue() ? 1 : 0)
                     .int64(version.sibling().contentHash());
+            if (version.sibling().isRenewed()) {
+                sink.int64(version.sibling().expires());
+            }
         }
         long[] hash = MurmurHash3.hash128x64(sink.array(), 0, sink.length(), 0);
         return new LeafSum(hash[0], hash[1]);

@@ -125,6 +125,25 @@ public final class Sibling {
         return expires;
     }
 
+    public boolean isRenewed() {
+        return type.isRenewed();
+    }
+
+    Sibling renewedUntil(long moment) {
+        return new Sibling(kind, identity, time, type.lasting(time, moment).renewed(), contentHash, size, bytes, from);
+    }
+
+    /** Joins two copies of one version: the later expiry stays, with the bytes of either (PROTOCOL rule 42). */
+    Sibling joined(Sibling other) {
+        Sibling withBytes = hasBytes() ? this : other;
+        if (expires == other.expires && time == other.time && isRenewed() == other.isRenewed()) {
+            return withBytes;
+        }
+        Sibling later = (expires == other.expires ? time > other.time : expires > other.expires) ? this : other;
+        VersionType joined = isRenewed() || other.isRenewed() ? later.type.renewed() : later.type;
+        return new Sibling(kind, identity, later.time, joined, contentHash, size, withBytes.bytes, withBytes.from);
+    }
+
     /** Is this an old tombstone, or a value that expired long ago? */
     boolean isOld(AgeLimits limits) {
         return isValue() ? expires < limits.expired() : time < limits.deleted();

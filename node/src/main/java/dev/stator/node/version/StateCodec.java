@@ -24,6 +24,7 @@ public final class StateCodec {
     private static final int KEPT_BYTES_MAX = 16 * 1024;
     private static final int VALUE = 1;
     private static final int BYTES = 2;
+    private static final int RENEWED = 4; // a release without renewals ignores it, and keeps the longer TTL
 
     private StateCodec() {}
 
@@ -99,7 +100,9 @@ public final class StateCodec {
     private static void writeVersion(Version version, ByteSink sink) {
         Sibling sibling = version.sibling();
         writeDot(version.dot(), sink);
-        sink.int8((sibling.isValue() ? VALUE : 0) | (sibling.hasBytes() ? BYTES : 0));
+        sink.int8((sibling.isValue() ? VALUE : 0)
+                | (sibling.hasBytes() ? BYTES : 0)
+                | (sibling.isRenewed() ? RENEWED : 0));
         sink.int64(sibling.identity().bits()).varint(sibling.time()).int64(sibling.contentHash());
         sink.text(StoredType.of(sibling.type())).varint(sibling.size());
         if (sibling.hasBytes()) {
@@ -113,7 +116,8 @@ public final class StateCodec {
         WriteIdentity write = new WriteIdentity(source.int64());
         long time = source.varint();
         long contentHash = source.int64();
-        VersionType type = StoredType.parse(source.text(source.remaining()));
+        VersionType stored = StoredType.parse(source.text(source.remaining()));
+        VersionType type = (flags & RENEWED) == 0 ? stored : stored.renewed();
         int size = source.count(Integer.MAX_VALUE);
         Sibling.Kind kind = (flags & VALUE) != 0 ? Sibling.Kind.VALUE : Sibling.Kind.TOMBSTONE;
         byte[] bytes = null;

@@ -6,8 +6,9 @@ package dev.stator.node.version;
  * @param label the content type of a plain value, or the name of a field as the text between the quotes of its JSON
  *     form; empty for other versions
  * @param ttlMillis counts from the time of the version (PROTOCOL rule 21); 0 if it does not expire
+ * @param isRenewed whether the TTL has grown since the version was made: see {@link Renewal}
  */
-public record VersionType(FieldRole role, String label, long ttlMillis) {
+public record VersionType(FieldRole role, String label, long ttlMillis, boolean isRenewed) {
     /** The type of a delete's tombstone. */
     public static final VersionType NONE = ofValue("");
 
@@ -17,12 +18,20 @@ public record VersionType(FieldRole role, String label, long ttlMillis) {
         }
     }
 
+    public VersionType(FieldRole role, String label, long ttlMillis) {
+        this(role, label, ttlMillis, false);
+    }
+
     public static VersionType ofValue(String contentType) {
         return new VersionType(FieldRole.NONE, contentType, 0);
     }
 
     public VersionType withTtl(long millis) {
-        return millis == ttlMillis ? this : new VersionType(role, label, millis);
+        return millis == ttlMillis ? this : new VersionType(role, label, millis, isRenewed);
+    }
+
+    VersionType renewed() {
+        return new VersionType(role, label, ttlMillis, true);
     }
 
     /** The type with which a version of this time expires at {@code expires}, which may be {@link Sibling#NEVER}. */

@@ -39,6 +39,8 @@ final class ClientWriteCodec {
     private static final int PUT = 0;
     private static final int DELETE = 1;
     private static final int PATCH = 2;
+    private static final int RENEWING_PATCH = 3;
+    private static final int TOUCH = 4;
 
     private static final int WRITTEN = 0;
     private static final int NOTHING_TO_DELETE = 1;
@@ -49,6 +51,8 @@ final class ClientWriteCodec {
     private static final int PLAIN_VALUE = 6;
     private static final int NO_PATCHES = 7;
     private static final int OBJECT_TOO_LARGE = 8;
+    private static final int RENEWED = 9;
+    private static final int NOTHING_TO_RENEW = 10;
 
     private ClientWriteCodec() {}
 
@@ -88,7 +92,9 @@ final class ClientWriteCodec {
         } else if (operation instanceof Operation.Delete) {
             return DELETE;
         } else if (operation instanceof Operation.MergePatch || operation instanceof Operation.WholeObject) {
-            return PATCH;
+            return operation.renews() ? RENEWING_PATCH : PATCH;
+        } else if (operation instanceof Operation.Touch) {
+            return TOUCH;
         }
         throw new IllegalStateException("no such operation: " + operation);
     }
@@ -101,7 +107,9 @@ final class ClientWriteCodec {
                     case PATCH ->
                         type.role() == FieldRole.WHOLE_OBJECT
                                 ? new Operation.WholeObject()
-                                : new Operation.MergePatch();
+                                : new Operation.MergePatch(false);
+                    case RENEWING_PATCH -> new Operation.MergePatch(true);
+                    case TOUCH -> new Operation.Touch();
                     default -> throw new MalformedBytesException("no write of code " + code);
                 };
         if (!operation.type().equals(type.withTtl(0))) {
@@ -120,10 +128,15 @@ final class ClientWriteCodec {
 
     static void writeOutcome(WriteOutcome outcome, ByteSink sink) {
         if (outcome instanceof WriteOutcome.Written written) {
-            sink.int8(WRITTEN);
+            sink.int8(written.renewedUntil() == 0 ? WRITTEN : RENEWED);
             ContextToken.writeContext(written.context(), sink);
             sink.int64(written.identity().bits()).varint(written.siblings());
             sink.varint(written.owners()).varint(written.hinted()).varint(written.required());
+            if (written.renewedUntil() != 0) {
+                sink.int64(written.renewedUntil());
+            }
+        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
+            sink.int8(NOTHING_TO_RENEW);
         } else if (outcome instanceof WriteOutcome.NothingToDelete nothing) {
             sink.int8(NOTHING_TO_DELETE).varint(nothing.asked());
         } else if (outcome instanceof WriteOutcome.ConditionFailed) {
@@ -152,14 +165,16 @@ final class ClientWriteCodec {
     static WriteOutcome readOutcome(ByteSource source) {
         int code = source.int8();
         return switch (code) {
-            case WRITTEN ->
+            case WRITTEN, RENEWED ->
                 new WriteOutcome.Written(
                         ContextToken.readContext(source),
                         new WriteIdentity(source.int64()),
                         readNumber(source),
                         readNumber(source),
                         readNumber(source),
-                        readNumber(source));
+                        readNumber(source),
+                        code == RENEWED ? source.int64() : 0);
+            case NOTHING_TO_RENEW -> new WriteOutcome.NothingToRenew();
             case NOTHING_TO_DELETE -> new WriteOutcome.NothingToDelete(readNumber(source));
             case CONDITION_FAILED -> new WriteOutcome.ConditionFailed();
             case TOO_MANY_SIBLINGS -> new WriteOutcome.TooManySiblings(readNumber(source), source.varint());

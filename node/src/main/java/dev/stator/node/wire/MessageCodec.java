@@ -37,7 +37,7 @@ public final class MessageCodec {
      * How many times messages were added to those of the first release. A node says it in its welcome, and others send
      * it only what it reads.
      */
-    static final int LEVEL = 6;
+    static final int LEVEL = 7;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -176,6 +176,7 @@ public final class MessageCodec {
     static int levelOf(Feature feature) {
         return switch (feature) {
             case PATCHES -> 6;
+            case RENEWALS -> 7;
         };
     }
 

@@ -142,7 +142,7 @@ class WriteDecisionTest {
             Sibling patch =
                     write(Spelled.MERGE_PATCH, "{\"x\":1}", CausalContext.EMPTY).sibling(0);
             KeyState.Put patched = FieldChange.merging(
-                            patch, new FieldChange.Knowledge(state, state.known(), List.of(), 0))
+                            patch, new FieldChange.Knowledge(state, state.known(), List.of(), 0, 0))
                     .applied(ACTOR);
             decision = decided(wholeObject("f" + i + "-", 1_000, 1, patched.ack()), patched.state());
             state = decision instanceof WriteDecision.NewFields next

@@ -201,8 +201,8 @@ class BatchTest extends BothVersions {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             7                                                  | ` must be an object`
-            {'key':'a'}                                        | .op must be get, put, patch or delete
-            {'op':'list','key':'a'}                            | .op must be get, put, patch or delete, not
+            {'key':'a'}                                        | .op must be get, put, patch, touch or delete
+            {'op':'list','key':'a'}                            | .op must be get, put, patch, touch or delete, not
             {'op':'get'}                                       | .key is missing
             {'op':'get','key':''}                              | .key:
             {'op':'get','key':'\\ud800'}                       | .key:

@@ -164,7 +164,7 @@ class PatchTableTest extends BothVersions {
     }
 
     private static KeyState patched(KeyState state, String type, String body) {
-        FieldChange.Knowledge knowledge = new FieldChange.Knowledge(state, state.known(), List.of(), 0);
+        FieldChange.Knowledge knowledge = new FieldChange.Knowledge(state, state.known(), List.of(), 0, 0);
         return FieldChange.merging(ScriptedGateway.sibling(quoted(body), type), knowledge)
                 .applied(new Actor(1, 1))
                 .state();

@@ -149,10 +149,10 @@ class PathTableTest extends BothVersions {
 
     @ParameterizedTest
     @CsvSource({
-        "POST, /v1/keys/k, 'GET, HEAD, PUT, PATCH, DELETE'",
+        "TRACE, /v1/keys/k, 'GET, HEAD, PUT, PATCH, POST, DELETE'",
         "PATCH, /v1/keys, 'GET, HEAD'",
-        "OPTIONS, /v1/keys/k, 'GET, HEAD, PUT, PATCH, DELETE'",
-        "get, /v1/keys/k, 'GET, HEAD, PUT, PATCH, DELETE'",
+        "OPTIONS, /v1/keys/k, 'GET, HEAD, PUT, PATCH, POST, DELETE'",
+        "get, /v1/keys/k, 'GET, HEAD, PUT, PATCH, POST, DELETE'",
         "PUT, /v1/ring, 'GET, HEAD'",
         "POST, /v1/ring/locate/k, 'GET, HEAD'",
         "DELETE, /v1/store, 'GET, HEAD'"

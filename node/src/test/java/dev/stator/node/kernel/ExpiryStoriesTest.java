@@ -16,6 +16,7 @@ import dev.stator.node.port.Table;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.version.Spelled;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -62,7 +63,7 @@ class ExpiryStoriesTest {
         each.pass(TTL_MILLIS - WRITE_MILLIS - 1);
         assertThat(valuesOf(each.node("a").stored())).containsExactly("milk");
 
-        each.pass(10_000);
+        each.pass(Renewal.SETTLED_MILLIS + 10_000);
 
         assertThat(each.node("a").stored().values()).isEmpty();
         assertThat(each.node("a").stored().live()).hasSize(1);

@@ -13,6 +13,7 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Spelled;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Which fields of an object a context covers (PROTOCOL rules 6 and 39). */
@@ -52,7 +53,7 @@ class ObjectContextStoriesTest extends PatchStories {
     void freshContextCoversAnObjectBesideHundredsOfExpiredFields() {
         a.written(patch("{'name':'Ada'}"));
         a.written(write(Spelled.withTtl(Spelled.MERGE_PATCH, 1_000), fields(0, 200, "1")));
-        KeyState onFullDisk = ExpiryTombstone.replacing(a.stored(), Sibling.NEVER - 1, new AgeLimits(0, 0));
+        KeyState onFullDisk = ExpiryTombstone.replacing(a.stored(), Sibling.NEVER - 1, Set.of(), new AgeLimits(0, 0));
 
         CausalContext seen = TOKENS.decode(Story.KEY, TOKENS.of(Story.KEY, onFullDisk));
 

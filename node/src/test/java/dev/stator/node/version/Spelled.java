@@ -31,7 +31,7 @@ public final class Spelled {
         VersionType parsed = StoredType.parse(type);
         Operation operation =
                 switch (parsed.role()) {
-                    case MERGE_PATCH -> new Operation.MergePatch();
+                    case MERGE_PATCH -> new Operation.MergePatch(false);
                     case WHOLE_OBJECT -> new Operation.WholeObject();
                     default -> new Operation.Put(parsed.label());
                 };

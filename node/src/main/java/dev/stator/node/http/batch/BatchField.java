@@ -7,18 +7,19 @@ import java.util.Set;
 
 /** The fields of an operation of a batch (docs/API.md). Most of them stand for a header of the single request. */
 public enum BatchField {
-    OP("op", "", "get", "put", "patch", "delete"),
-    KEY("key", "", "get", "put", "patch", "delete"),
-    KEY_BASE64("keyBase64", "", "get", "put", "patch", "delete"),
+    OP("op", "", "get", "put", "patch", "touch", "delete"),
+    KEY("key", "", "get", "put", "patch", "touch", "delete"),
+    KEY_BASE64("keyBase64", "", "get", "put", "patch", "touch", "delete"),
     VALUE("value", "", "put", "patch"),
     CONTENT_TYPE("contentType", "Content-Type", "put", "patch"),
-    TTL("ttl", "Stator-Ttl", "put", "patch"),
-    EXPIRES("expires", "Stator-Expires", "put", "patch"),
+    TTL_SCOPE("ttlScope", "Stator-Ttl-Scope", "patch"), // before TTL, whose header begins its own
+    TTL("ttl", "Stator-Ttl", "put", "patch", "touch"),
+    EXPIRES("expires", "Stator-Expires", "put", "patch", "touch"),
     CONTEXT("context", "Stator-Context", "put", "patch", "delete"),
-    WRITE_ID("writeId", "Stator-Write-Id", "put", "patch", "delete"),
-    RETRY("retry", "Stator-Retry", "put", "patch", "delete"),
-    IF_MATCH("ifMatch", "If-Match", "get", "put", "patch", "delete"),
-    IF_NONE_MATCH("ifNoneMatch", "If-None-Match", "get", "put", "patch", "delete");
+    WRITE_ID("writeId", "Stator-Write-Id", "put", "patch", "touch", "delete"),
+    RETRY("retry", "Stator-Retry", "put", "patch", "touch", "delete"),
+    IF_MATCH("ifMatch", "If-Match", "get", "put", "patch", "touch", "delete"),
+    IF_NONE_MATCH("ifNoneMatch", "If-None-Match", "get", "put", "patch", "touch", "delete");
 
     public static final List<BatchField> ALL = List.of(values());
 

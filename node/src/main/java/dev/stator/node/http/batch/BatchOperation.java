@@ -28,13 +28,15 @@ record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWr
         String op = fields.getOrDefault(BatchField.OP, "").toLowerCase(Locale.ROOT);
         if (!BatchField.OP.isFor(op)) {
             throw Refused.badRequest(
-                    "op must be get, put, patch or delete" + (op.isEmpty() ? "" : ", not '" + op + "'"));
+                    "op must be get, put, patch, touch or delete" + (op.isEmpty() ? "" : ", not '" + op + "'"));
         }
         Key key = key(fields);
         HttpHeaders headers = headers(op, fields);
         Optional<ClientWrite> write = Optional.empty();
         if (op.equals("get")) {
             Preconditions.requireReadable(headers);
+        } else if (op.equals("touch")) {
+            write = Optional.of(keys.touchOf(key, headers));
         } else if (op.equals("patch")) {
             if (!fields.containsKey(BatchField.CONTENT_TYPE)) {
                 headers.set(BatchField.CONTENT_TYPE.header(), Headers.MERGE_PATCH);

@@ -14,6 +14,8 @@ import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
+import dev.stator.node.version.FieldObject;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.OpaqueText;
 import dev.stator.node.version.Sibling;
@@ -143,7 +145,7 @@ public final class KeyListResource {
 
         private void add(Reply.KeyRecord key, boolean withValues, boolean withSums) {
             List<Version> versions = key.state().values();
-            text.raw(withSums ? "{\"sum\":\"" + HexFormat.of().toHexDigits(sum(versions)) + "\"," : "{");
+            text.raw(withSums ? "{\"sum\":\"" + HexFormat.of().toHexDigits(sum(key.state(), versions)) + "\"," : "{");
             name(key.key());
             if (withValues && !key.state().isWhole()) {
                 text.raw("}\n");
@@ -165,12 +167,17 @@ public final class KeyListResource {
         }
 
         /** Backups keep these sums: with another formula, the next backup would copy all keys. */
-        private static long sum(List<Version> versions) {
+        private static long sum(KeyState state, List<Version> versions) {
             ByteSink sink = new ByteSink(4 * Long.BYTES * versions.size());
             for (Version version : versions) {
                 Sibling sibling = version.sibling();
                 sink.int64(sibling.identity().bits()).int64(sibling.contentHash());
                 sink.int64(sibling.time()).int64(sibling.expires());
+            }
+            if (state.hasFields()
+                    && state.live().stream()
+                            .anyMatch(version -> version.sibling().isRenewed())) {
+                new FieldObject(state).fieldExpiries().values().forEach(sink::int64); // the object shows only the last
             }
             return WriteIdentity.hash(sink.toByteArray());
         }

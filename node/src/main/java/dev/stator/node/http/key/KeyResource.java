@@ -15,6 +15,8 @@ import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
+import dev.stator.node.version.FieldChange;
+import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredType;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
@@ -128,6 +130,16 @@ public final class KeyResource {
         store(target, patchOf(target.key(), headers, body), headers, timeout, client, then);
     }
 
+    public void touch(
+            Target.OfKey target, HttpHeaders headers, byte[] body, int timeout, Requester client, Consumer<Answer> then)
+            throws Refused {
+        requireNoVersion(target);
+        if (body.length > 0) {
+            throw Refused.badRequest("a POST to a key renews its TTL, and has no body: send a value by PUT");
+        }
+        store(target, touchOf(target.key(), headers), headers, timeout, client, then);
+    }
+
     private void store(
             Target.OfKey target,
             ClientWrite write,
@@ -143,7 +155,7 @@ public final class KeyResource {
         RequestOptions.requireAccept(headers); // refuses a bad header before the write
         long started = System.nanoTime();
         submit(write, headers, timeout, client, outcome -> {
-            observe(Telemetry.Operation.PUT, endingOf(outcome), started);
+            observe(labelOf(write), endingOf(outcome), started);
             if (outcome instanceof WriteOutcome.Written written) {
                 represent(target, write, headers, remaining(timeout, started), written, then);
             } else {
@@ -169,6 +181,18 @@ public final class KeyResource {
         long now = System.currentTimeMillis();
         Patches.Content content = Patches.content(headers, body, now);
         return writeOf(key, headers, content.operation(), content.bytes(), now);
+    }
+
+    /** Checks the headers of a touch, and returns the write that they ask for. */
+    public ClientWrite touchOf(Key key, HttpHeaders headers) throws Refused {
+        if (!RequestOptions.hasExpiry(headers)) {
+            throw Refused.badRequest("Stator-Ttl or Stator-Expires is missing: a touch renews the TTL of a key");
+        }
+        if (headers.contains(Headers.CONTEXT)) {
+            throw Refused.badRequest(
+                    "Stator-Context is not for a touch, which replaces no version; If-Match makes it depend on a get");
+        }
+        return writeOf(key, headers, new Operation.Touch(), new byte[0], System.currentTimeMillis());
     }
 
     private ClientWrite writeOf(Key key, HttpHeaders headers, Operation operation, byte[] bytes, long now)
@@ -230,10 +254,7 @@ public final class KeyResource {
             Consumer<Answer> then) {
         long started = System.nanoTime();
         Consumer<WriteOutcome> ended = outcome -> {
-            observe(
-                    write.isDelete() ? Telemetry.Operation.DELETE : Telemetry.Operation.PUT,
-                    endingOf(outcome),
-                    started);
+            observe(labelOf(write), endingOf(outcome), started);
             then.accept(guarded(true, () -> answer(write, headers, outcome)));
         };
         submit(write, headers, timeout, client, outcome -> {
@@ -274,7 +295,7 @@ public final class KeyResource {
     private static String contentType(HttpHeaders headers) throws Refused {
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
         String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
-        boolean staysForEver = !headers.contains(Headers.TTL) && !headers.contains(Headers.EXPIRES);
+        boolean staysForEver = !RequestOptions.hasExpiry(headers);
         int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : StoredType.TTL_LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {
             throw Refused.badRequest("Content-Type must have at most " + lengthMax + " printable ASCII characters"
@@ -307,7 +328,7 @@ public final class KeyResource {
                     .header(Headers.CONTEXT, tokens.encode(key, written.context()))
                     .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
                     .header(Headers.WRITE, writeHeader(written));
-            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, moment));
+            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, Representation.expires(moment)));
             return write.isDelete()
                     ? answer
                     : answer.header(
@@ -316,6 +337,10 @@ public final class KeyResource {
             return new Answer(204)
                     .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
                     .header(Headers.SIBLINGS, "0");
+        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
+            return notApplied(404, "not-found", "the key has no value to renew")
+                    .answer()
+                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY));
         } else if (outcome instanceof WriteOutcome.ConditionFailed) {
             return Preconditions.failed(request).ofWrite().answer();
         } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
@@ -349,13 +374,21 @@ public final class KeyResource {
                 .answer();
     }
 
-    /** When the written version expires. The version of a write that is sent again is that of its first attempt. */
-    private static Optional<String> expiry(ClientWrite write, WriteOutcome.Written written) {
-        long ttl = write.ttlMillis();
+    /**
+     * When the key expires after a renewal, and otherwise what the write has set. The version of a write that is sent
+     * again is that of its first attempt.
+     */
+    private static OptionalLong expiry(ClientWrite write, WriteOutcome.Written written) {
+        if (write.operation().renews()) {
+            return written.renewedUntil() == Sibling.NEVER
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(written.renewedUntil());
+        }
         return written.context().writes().stream()
-                .filter(known -> ttl != 0 && known.identity().equals(write.identity()))
+                .filter(known -> write.ttlMillis() != 0 && known.identity().equals(write.identity()))
                 .findFirst()
-                .map(known -> Representation.expires(write.timeOr(known.time()) + ttl));
+                .map(known -> FieldChange.expiryOf(write.sibling(known.time())))
+                .orElse(OptionalLong.empty());
     }
 
     private static String writeHeader(WriteOutcome.Written written) {
@@ -411,6 +444,13 @@ public final class KeyResource {
         telemetry.request(operation, ending, System.nanoTime() - started);
     }
 
+    private static Telemetry.Operation labelOf(ClientWrite write) {
+        if (write.operation() instanceof Operation.Touch) {
+            return Telemetry.Operation.TOUCH;
+        }
+        return write.isDelete() ? Telemetry.Operation.DELETE : Telemetry.Operation.PUT;
+    }
+
     private static Telemetry.Ending endingOf(ReadOutcome outcome) {
         if (outcome instanceof ReadOutcome.Answer answer) {
             return answer.state().hasValues() ? Telemetry.Ending.OK : Telemetry.Ending.NOT_FOUND;
@@ -421,6 +461,8 @@ public final class KeyResource {
     private static Telemetry.Ending endingOf(WriteOutcome outcome) {
         if (outcome instanceof WriteOutcome.Written || outcome instanceof WriteOutcome.NothingToDelete) {
             return Telemetry.Ending.OK;
+        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
+            return Telemetry.Ending.NOT_FOUND;
         } else if (outcome instanceof WriteOutcome.ConditionFailed) {
             return Telemetry.Ending.CONDITION_FAILED;
         } else if (outcome instanceof WriteOutcome.TooManySiblings) {

@@ -22,7 +22,8 @@ final class Patches {
 
     static Content content(HttpHeaders headers, byte[] body, long now) throws Refused {
         String type = Headers.mediaType(RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE));
-        if (type.equals(Headers.WHOLE_OBJECT)) {
+        boolean isScopeObject = RequestOptions.isScopeObject(headers);
+        if (type.equals(Headers.WHOLE_OBJECT)) { // it sets all fields, whatever the scope
             return new Content(
                     new Operation.WholeObject(), PatchBody.ofWholeObject(body, now + RequestOptions.TTL_MAX_MILLIS));
         }
@@ -36,7 +37,9 @@ final class Patches {
             throw Refused.badRequest("Stator-Context is not for a patch, which replaces the current values of the"
                     + " fields that it names; If-Match makes it depend on a get");
         }
-        return new Content(new Operation.MergePatch(), PatchBody.ofMergePatch(body));
+        byte[] patch = PatchBody.ofMergePatch(body);
+        boolean isOnlyTtl = patch.length == "{}".length() && RequestOptions.hasExpiry(headers);
+        return new Content(new Operation.MergePatch(isScopeObject || isOnlyTtl), patch);
     }
 
     /**

@@ -78,6 +78,22 @@ public final class RequestOptions {
         return millis;
     }
 
+    static boolean hasExpiry(HttpHeaders headers) {
+        return headers.contains(Headers.TTL) || headers.contains(Headers.EXPIRES);
+    }
+
+    /** Parses {@code Stator-Ttl-Scope}, which is {@code fields} without the header. */
+    static boolean isScopeObject(HttpHeaders headers) throws Refused {
+        String text = only(headers, Headers.TTL_SCOPE);
+        if (text != null && !text.strip().matches("(?i)object|fields")) {
+            throw Refused.badRequest("Stator-Ttl-Scope must be object or fields, not '" + text + "'");
+        }
+        if (text != null && !hasExpiry(headers)) {
+            throw Refused.badRequest("Stator-Ttl-Scope needs Stator-Ttl or Stator-Expires");
+        }
+        return text != null && text.strip().equalsIgnoreCase("object");
+    }
+
     /** Parses {@code Stator-Deadline}, and refuses a request that comes after it. */
     public static OptionalLong deadline(HttpHeaders headers) throws Refused {
         String text = only(headers, Headers.DEADLINE);

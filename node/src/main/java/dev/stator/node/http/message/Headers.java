@@ -12,6 +12,7 @@ public final class Headers {
     public static final AsciiString WRITE_ID = AsciiString.cached("stator-write-id");
     public static final AsciiString RETRY = AsciiString.cached("stator-retry");
     public static final AsciiString TTL = AsciiString.cached("stator-ttl");
+    public static final AsciiString TTL_SCOPE = AsciiString.cached("stator-ttl-scope");
     public static final AsciiString EXPIRES = AsciiString.cached("stator-expires");
     public static final AsciiString TIMEOUT = AsciiString.cached("stator-timeout");
     public static final AsciiString DEADLINE = AsciiString.cached("stator-deadline");

@@ -11,8 +11,8 @@ final class PatchMutants {
                     .among("PATCHES")
                     .foundBy(31)
                     .in(
-                            "coordinator/WriteDecision",
-                            "new FieldChange.Knowledge(all,",
+                            "coordinator/PatchDecision",
+                            "new FieldChange.Knowledge(renewed,",
                             "new FieldChange.Knowledge(own,"),
             breaking("rule 37: a patch replaces only the fields that it names", "patch replaces its whole predecessor")
                     .among("PATCHES")
@@ -33,7 +33,7 @@ final class PatchMutants {
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
                     .foundBy(73)
-                    .in("coordinator/WriteDecision", "asked.ofAllOwners(own)", "List.of(own)"));
+                    .in("coordinator/PatchDecision", "asked.ofAllOwners(own)", "List.of(own)"));
 
     private PatchMutants() {}
 }

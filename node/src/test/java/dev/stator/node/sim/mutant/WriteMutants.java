@@ -34,7 +34,8 @@ final class WriteMutants {
                     .in(
                             "coordinator/WriteOperation",
                             "keep(route, record, record.state().merge(fetched), same.ack());",
-                            "end(written(record.state(), same.ack(), context.settings.writeQuorum(), 0), null);"),
+                            "end(written(route, decided(record.state(), same.ack()), context.settings.writeQuorum(), 0),"
+                                    + " null);"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
                     .foundBy(94)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),
@@ -58,8 +59,8 @@ final class WriteMutants {
                     .foundBy(22)
                     .in(
                             "coordinator/WriteDecision",
-                            "if (!holds(write.condition(), all.at(now).values())) {",
-                            "if (!holds(write.condition(), own.at(now).values())) {"),
+                            "!holds(write.condition(), all.at(now).values())) {",
+                            "!holds(write.condition(), own.at(now).values())) {"),
             breaking("rule 18: fewer than R answers reject", "condition checked on too few answers")
                     .foundBy(388)
                     .among("REFUSALS")
