@@ -32,12 +32,20 @@ import java.util.Optional;
  */
 final class BatchCodec {
     private static final Map<String, String> FIELDS = Map.of(
-            "content-type", "contentType",
-            "stator-context", "context",
-            "stator-write-id", "writeId",
-            "stator-ttl", "ttl",
-            "if-match", "ifMatch",
-            "if-none-match", "ifNoneMatch");
+            "content-type",
+            "contentType",
+            "stator-context",
+            "context",
+            "stator-write-id",
+            "writeId",
+            "stator-ttl",
+            "ttl",
+            "stator-ttl-scope",
+            "ttlScope",
+            "if-match",
+            "ifMatch",
+            "if-none-match",
+            "ifNoneMatch");
 
     private static final Map<String, String> HEADERS =
             Map.of("context", "stator-context", "etag", "etag", "siblings", "stator-siblings", "write", "stator-write");
@@ -70,12 +78,13 @@ final class BatchCodec {
             throw new UncheckedIOException("an array takes all bytes", e);
         }
         List<String> headers = List.of("content-type", "application/json");
-        return new Query(queries.get(0).key(), HttpMethod.POST, "/v1/batch", headers, body.toByteArray());
+        return new Query(queries.get(0).key(), HttpMethod.POST, Query.BATCH_PATH, headers, body.toByteArray());
     }
 
     private static void write(Query query, JsonGenerator json) throws IOException {
         json.writeStartObject();
-        json.writeStringField("op", query.method().name().toLowerCase(Locale.ROOT));
+        json.writeStringField(
+                "op", query.isTouch() ? "touch" : query.method().name().toLowerCase(Locale.ROOT));
         writeBase64("keyBase64", query.key().orElseThrow().bytes(), json);
         if (query.hasValue()) {
             writeBase64("value", query.body(), json);
@@ -86,7 +95,7 @@ final class BatchCodec {
             boolean isOfValues = header.equals("content-type") || header.equals("stator-ttl");
             if (header.equals("stator-retry")) {
                 isRetry = true;
-            } else if (query.hasValue() || !isOfValues) { // a single delete ignores these
+            } else if (query.method() != HttpMethod.DELETE || !isOfValues) { // a single delete ignores these
                 json.writeStringField(
                         Objects.requireNonNull(FIELDS.get(header), header),
                         query.headers().get(i + 1));
@@ -157,6 +166,9 @@ final class BatchCodec {
                 headers.set(header, result.get(field).asText());
             }
         });
+        if (result.has("expires")) {
+            headers.set("stator-expires", date(result.get("expires"), 0));
+        }
         byte[] body = Query.NO_BODY;
         if (status == 200) {
             JsonNode version = result.required("versions").required(0);

@@ -154,7 +154,7 @@ final class Batcher {
                 if (verdict instanceof Verdict.Take || isPage(verdict) && !hasGotResults) {
                     failuresInTurn = 0;
                 } else if (attempts.isUsedUp()) {
-                    boolean isOfOneKey = query.method() != HttpMethod.POST && ((Verdict.GiveUp) verdict).status() != 0;
+                    boolean isOfOneKey = !query.isBatch() && ((Verdict.GiveUp) verdict).status() != 0;
                     if (!isOfOneKey && failuresBefore == failuresInTurn) { // requests that fail together count once
                         failuresInTurn++;
                     }

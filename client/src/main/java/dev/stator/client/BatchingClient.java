@@ -2,6 +2,7 @@ package dev.stator.client;
 
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -41,6 +42,11 @@ public final class BatchingClient {
     /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
     public CompletableFuture<WriteResult> patch(Key key, byte[] json) {
         return patch(key, json, WriteOptions.PLAIN);
+    }
+
+    /** See {@link StatorClient#touch}. */
+    public CompletableFuture<TouchResult> touch(Key key, Duration ttl) {
+        return send(Query.touch(key, ttl), Results::ofTouch);
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {

@@ -3,6 +3,7 @@ package dev.stator.client;
 import dev.stator.ring.Key;
 import dev.stator.ring.Utf8;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class BlockingClient {
     /** See {@link StatorClient#patch(Key, byte[], WriteOptions)}. */
     public WriteResult patch(Key key, String json) throws InterruptedException {
         return patch(key, json, WriteOptions.PLAIN);
+    }
+
+    /** See {@link StatorClient#touch}. */
+    public TouchResult touch(Key key, Duration ttl) throws InterruptedException {
+        return client.await(Query.touch(key, ttl), Results::ofTouch);
     }
 
     public WriteResult delete(Key key, WriteOptions options) throws InterruptedException {
@@ -107,6 +113,11 @@ public final class BlockingClient {
     /** Puts values as {@link #getAll(Iterator, BiConsumer)} gets them. Puts of one key run in their order. */
     public void putAll(Iterator<Put> puts, BiConsumer<Key, WriteResult> results) throws InterruptedException {
         writeAll(queries(puts, put -> client.write(HttpMethod.PUT, put.key(), put.options(), put.value())), results);
+    }
+
+    /** See {@link StatorClient#touchAll}. */
+    public Map<Key, TouchResult> touchAll(Collection<Key> keys, Duration ttl) throws InterruptedException {
+        return client.await(completer -> client.all(keys, key -> Query.touch(key, ttl), Results::ofTouch, completer));
     }
 
     /** See {@link StatorClient#deleteAll}. */

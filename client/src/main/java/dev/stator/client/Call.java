@@ -258,7 +258,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     }
 
     private boolean isBatch() {
-        return query.method() == HttpMethod.POST;
+        return query.isBatch();
     }
 
     private long remaining() {
@@ -272,7 +272,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         headers.set(HttpHeaderNames.HOST, node.authority());
         add(headers, query.delayedBy(attempts.waitedNanos()).headers());
         add(headers, login);
-        if (query.hasValue() || isBatch()) {
+        if (query.hasValue() || query.method() == HttpMethod.POST) {
             headers.set(HttpHeaderNames.CONTENT_LENGTH, query.body().length);
         }
         if ((query.method() == HttpMethod.DELETE || isBatch()) && attempts.mayBeApplied()) {

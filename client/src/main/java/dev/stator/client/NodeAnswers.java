@@ -47,7 +47,7 @@ final class NodeAnswers {
         String resource = path.contains("?") ? path.substring(0, path.indexOf('?')) : path;
         if (answer.status() >= 400) {
             return unless(hasHeaderOfANode(answer) || ProblemReader.isOfANode(answer));
-        } else if (query.method() == HttpMethod.POST) {
+        } else if (query.isBatch()) {
             return unless(answer.status() == 200 && beginsWithResults(answer.body()));
         } else if (query.method() != HttpMethod.GET) {
             return unless(answer.has("stator-context") && (answer.status() == 204 || answer.has("stator-write")));

@@ -3,6 +3,7 @@ package dev.stator.client;
 import dev.stator.ring.Key;
 import dev.stator.ring.Utf8;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 record Query(Optional<Key> key, HttpMethod method, String path, List<String> headers, byte[] body) {
     static final byte[] NO_BODY = {};
+    static final String BATCH_PATH = "/v1/batch";
     private static final long TTL_MILLIS_MIN = 1_000;
 
     Query {
@@ -25,6 +27,19 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
 
     static Query get(Key key) {
         return new Query(Optional.of(key), HttpMethod.GET, KeyPath.target(key), List.of(), NO_BODY);
+    }
+
+    static Query touch(Key key, Duration ttl) {
+        List<String> headers = List.of("stator-ttl", ttl.toMillis() + "ms");
+        return new Query(Optional.of(key), HttpMethod.POST, KeyPath.target(key), headers, NO_BODY);
+    }
+
+    boolean isBatch() {
+        return method == HttpMethod.POST && path.equals(BATCH_PATH);
+    }
+
+    boolean isTouch() {
+        return method == HttpMethod.POST && !isBatch();
     }
 
     /** Returns whether this is a put or a patch: the writes with a body, a content type and a TTL. */

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,6 +112,23 @@ final class Results {
         return status == 412 && !answer.isForeign()
                 ? new WriteResult.ConditionFalse(ProblemReader.of(answer))
                 : new WriteResult.Refused(status, ProblemReader.of(answer));
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Netty's parser returns one
+    static TouchResult ofTouch(Verdict verdict) {
+        if (verdict instanceof Verdict.GiveUp end) {
+            return new TouchResult.Failed(end.status(), end.reason());
+        }
+        Answer answer = taken(verdict).answer();
+        if (ofWrite(verdict) instanceof WriteResult.Written written) {
+            Optional<Instant> expires = date(answer, "stator-expires")
+                    .map(DateFormatter::parseHttpDate)
+                    .map(Date::toInstant);
+            return new TouchResult.Renewed(written.etag(), written.siblings(), expires);
+        }
+        return answer.status() == 404 && !answer.isForeign() && context(answer).isPresent()
+                ? new TouchResult.NotFound()
+                : new TouchResult.Failed(answer.status(), ProblemReader.of(answer));
     }
 
     static StatorClient.Fetched ofFetch(Verdict verdict) {

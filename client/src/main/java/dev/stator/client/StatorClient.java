@@ -16,6 +16,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -151,7 +152,7 @@ public final class StatorClient implements AutoCloseable {
      *
      * @param json an object in UTF-8, in which null removes a field. The array itself is sent: do not change it until
      *     the future is complete
-     * @param options without a context. A TTL applies to the fields that this patch sets
+     * @param options without a context. A TTL applies to the fields that this patch sets, and with {@link WriteOptions#withObjectTtl} renews the others
      */
     public CompletableFuture<WriteResult> patch(Key key, byte[] json, WriteOptions options) {
         return send(patching(key, json, options), Results::ofWrite, callbacks);
@@ -174,6 +175,16 @@ public final class StatorClient implements AutoCloseable {
     /** See {@link #patch(Key, byte[], WriteOptions)}. */
     public CompletableFuture<WriteResult> patch(Key key, String json) {
         return patch(key, json, WriteOptions.PLAIN);
+    }
+
+    /**
+     * Renews the key without rewriting it: each of its values and fields that has a TTL lasts at least for {@code ttl}
+     * from now. A touch shortens no TTL, makes no sibling, and undoes no concurrent write or delete.
+     *
+     * @param ttl a second to ten years
+     */
+    public CompletableFuture<TouchResult> touch(Key key, Duration ttl) {
+        return send(Query.touch(key, ttl), Results::ofTouch, callbacks);
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
@@ -229,6 +240,11 @@ public final class StatorClient implements AutoCloseable {
      */
     public CompletableFuture<Map<Key, WriteResult>> putAll(Map<Key, byte[]> values, WriteOptions options) {
         return putAll(values, options, callbacks);
+    }
+
+    /** Touches any number of keys in batches. Each key has a result of its own. */
+    public CompletableFuture<Map<Key, TouchResult>> touchAll(Collection<Key> keys, Duration ttl) {
+        return all(keys, key -> Query.touch(key, ttl), Results::ofTouch, callbacks);
     }
 
     /** Deletes any number of keys in batches. This is no transaction: each key has a result of its own. */

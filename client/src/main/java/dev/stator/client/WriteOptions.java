@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param ifAbsent write only if the key has no value
  * @param writeId idempotency key for retries by the caller; by default the client generates one
  * @param ttl after which the value of a put, or each field that a patch sets, is deleted: a second to ten years
+ * @param renewsObject whether the TTL of a patch also renews the fields that it does not name
  */
 public record WriteOptions(
         Optional<Context> context,
@@ -23,7 +24,8 @@ public record WriteOptions(
         Optional<String> ifMatch,
         boolean ifAbsent,
         Optional<String> writeId,
-        Optional<Duration> ttl) {
+        Optional<Duration> ttl,
+        boolean renewsObject) {
     public static final WriteOptions PLAIN =
             new WriteOptions(Optional.empty(), "", Optional.empty(), false, Optional.empty(), Optional.empty());
 
@@ -34,6 +36,17 @@ public record WriteOptions(
         writeId.ifPresent(id -> requireHeaderValue("writeId", id));
     }
 
+    /** Options whose TTL renews nothing else. */
+    public WriteOptions(
+            Optional<Context> context,
+            String contentType,
+            Optional<String> ifMatch,
+            boolean ifAbsent,
+            Optional<String> writeId,
+            Optional<Duration> ttl) {
+        this(context, contentType, ifMatch, ifAbsent, writeId, ttl, false);
+    }
+
     private static void requireHeaderValue(String field, String value) {
         if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
             throw new IllegalArgumentException(field + " must be printable ASCII: '" + value + "'");
@@ -41,27 +54,32 @@ public record WriteOptions(
     }
 
     public WriteOptions withContext(Context seen) {
-        return new WriteOptions(Optional.of(seen), contentType, ifMatch, ifAbsent, writeId, ttl);
+        return new WriteOptions(Optional.of(seen), contentType, ifMatch, ifAbsent, writeId, ttl, renewsObject);
     }
 
     public WriteOptions withContentType(String type) {
-        return new WriteOptions(context, type, ifMatch, ifAbsent, writeId, ttl);
+        return new WriteOptions(context, type, ifMatch, ifAbsent, writeId, ttl, renewsObject);
     }
 
     public WriteOptions withIfMatch(String etag) {
-        return new WriteOptions(context, contentType, Optional.of(etag), ifAbsent, writeId, ttl);
+        return new WriteOptions(context, contentType, Optional.of(etag), ifAbsent, writeId, ttl, renewsObject);
     }
 
     public WriteOptions withIfAbsent() {
-        return new WriteOptions(context, contentType, ifMatch, true, writeId, ttl);
+        return new WriteOptions(context, contentType, ifMatch, true, writeId, ttl, renewsObject);
     }
 
     public WriteOptions withWriteId(String id) {
-        return new WriteOptions(context, contentType, ifMatch, ifAbsent, Optional.of(id), ttl);
+        return new WriteOptions(context, contentType, ifMatch, ifAbsent, Optional.of(id), ttl, renewsObject);
     }
 
     public WriteOptions withTtl(Duration lifetime) {
-        return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime));
+        return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime), renewsObject);
+    }
+
+    /** Returns options of a patch whose TTL also renews the other fields of the object, as a touch does. */
+    public WriteOptions withObjectTtl(Duration lifetime) {
+        return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime), true);
     }
 
     /** Returns HTTP headers, names and values in turn. */
@@ -80,6 +98,9 @@ public record WriteOptions(
             Collections.addAll(headers, "if-none-match", "*");
         }
         ttl.ifPresent(lifetime -> Collections.addAll(headers, "stator-ttl", lifetime.toMillis() + "ms"));
+        if (renewsObject) {
+            Collections.addAll(headers, "stator-ttl-scope", "object");
+        }
         return headers;
     }
 }
