@@ -140,8 +140,9 @@ paths:
       description: |
         The patch creates the key if needed. Concurrent changes of different top-level fields all stay. Of concurrent
         changes of one field, one wins, and a set wins over a removal. `Stator-Ttl` and `Stator-Expires` apply to the
-        fields that the patch sets, and each field expires by itself. An object has at most 1,000 fields, and at most
-        1 MiB or the store's `maxValueBytes`, whichever is less.
+        fields that the patch sets, and each field expires by itself. With `Stator-Ttl-Scope: object`, or with the
+        patch `{}`, they also renew the other fields. An object has at most 1,000 fields, and at most 1 MiB or the
+        store's `maxValueBytes`, whichever is less.
 
         The response is `204`; `200` and `300` need `Prefer: return=representation`. Its `ETag` is that of the whole
         object.
@@ -151,6 +152,7 @@ paths:
         - $ref: '#/components/parameters/WriteId'
         - $ref: '#/components/parameters/Ttl'
         - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/TtlScope'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Prefer'
@@ -175,6 +177,43 @@ paths:
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '417': {$ref: '#/components/responses/ExpectationFailed'}
         '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+    post:
+      operationId: touchValue
+      tags: [keys]
+      summary: Renew the TTL of a key
+      description: |
+        A touch has `Stator-Ttl` or `Stator-Expires`, and no body. Each value, sibling and field that has a TTL and has
+        not expired then lasts at least that long. A touch shortens no TTL, gives none to a value without one, and
+        undoes no concurrent write or delete. It makes no version, and may always be sent again.
+
+        The response is `204`, or `404` for a key without a value; `200` and `300` need `Prefer: return=representation`.
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/TtlOfTouch'
+        - $ref: '#/components/parameters/ExpiresOfTouch'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Renewed'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
         '431': {$ref: '#/components/responses/HeadersTooLarge'}
         '500': {$ref: '#/components/responses/InternalError'}
         '501': {$ref: '#/components/responses/NotImplemented'}
@@ -350,6 +389,7 @@ paths:
         - $ref: '#/components/parameters/WriteId'
         - $ref: '#/components/parameters/Ttl'
         - $ref: '#/components/parameters/Expires'
+        - $ref: '#/components/parameters/TtlScope'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Prefer'
@@ -375,6 +415,40 @@ paths:
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '417': {$ref: '#/components/responses/ExpectationFailed'}
         '428': {$ref: '#/components/responses/TooManySiblings'}
+        '431': {$ref: '#/components/responses/HeadersTooLarge'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '501': {$ref: '#/components/responses/NotImplemented'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/TimedOut'}
+        '507': {$ref: '#/components/responses/DiskFull'}
+    post:
+      operationId: touchValueByQuery
+      tags: [keys]
+      summary: Renew the TTL of the key that the query names
+      description: |
+        The request is the same as `touchValue`.
+      parameters:
+        - $ref: '#/components/parameters/KeyInQuery'
+        - $ref: '#/components/parameters/TtlOfTouch'
+        - $ref: '#/components/parameters/ExpiresOfTouch'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Prefer'
+        - $ref: '#/components/parameters/Timeout'
+        - $ref: '#/components/parameters/Deadline'
+      responses:
+        '200': {$ref: '#/components/responses/Value'}
+        '204': {$ref: '#/components/responses/Renewed'}
+        '300': {$ref: '#/components/responses/Siblings'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '405': {$ref: '#/components/responses/MethodNotAllowed'}
+        '412': {$ref: '#/components/responses/ConditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '414': {$ref: '#/components/responses/TooLong'}
+        '417': {$ref: '#/components/responses/ExpectationFailed'}
         '431': {$ref: '#/components/responses/HeadersTooLarge'}
         '500': {$ref: '#/components/responses/InternalError'}
         '501': {$ref: '#/components/responses/NotImplemented'}
@@ -417,7 +491,7 @@ paths:
     post:
       operationId: runBatch
       tags: [keys]
-      summary: Run up to 1,000 gets, puts, patches and deletes
+      summary: Run up to 1,000 gets, puts, patches, touches and deletes
       description: |
         A batch is not a transaction. Each operation succeeds or fails as its single request would, so check the
         `status` of every result. Operations on one key run in their order, and the others run concurrently. Two
@@ -762,6 +836,25 @@ components:
         The value expires at this time, within the next ten years. The time is RFC 3339 with a zone, an HTTP date, or
         seconds or milliseconds since 1970. `Stator-Ttl` takes precedence.
       schema: {type: string, minLength: 1}
+    TtlOfTouch:
+      name: Stator-Ttl
+      in: header
+      description: The key lasts at least for this TTL, like `90s`, `15m`, `12h` or `30d`, from `1s` to `3650d`.
+      schema: {type: string, pattern: '^[0-9]+(ms|s|m|h|d)$'}
+    ExpiresOfTouch:
+      name: Stator-Expires
+      in: header
+      description: |
+        The key lasts at least until this time, within the next ten years. The time is RFC 3339 with a zone, an HTTP
+        date, or seconds or milliseconds since 1970. `Stator-Ttl` takes precedence, and one of the two is required.
+      schema: {type: string, minLength: 1}
+    TtlScope:
+      name: Stator-Ttl-Scope
+      in: header
+      description: |
+        With `object` the TTL also renews the fields that the patch does not set, as a touch does. The default is
+        `fields`. The header needs `Stator-Ttl` or `Stator-Expires`.
+      schema: {type: string, enum: [fields, object]}
     Timeout:
       name: Stator-Timeout
       in: header
@@ -898,7 +991,7 @@ components:
       description: These parts of the request had no effect. Commas separate their names.
       schema: {type: string}
     PreferenceApplied:
-      description: The header is `return=representation` in the response to a put or patch.
+      description: The header is `return=representation` in the response to a put, patch or touch.
       schema: {type: string}
     Link:
       description: Each link leads to one version. Links that do not fit are left out; the body has all versions.
@@ -997,6 +1090,19 @@ components:
       description: The value is written.
       headers:
         ETag: {$ref: '#/components/headers/ETagOfWrite'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    Renewed:
+      description: |
+        The key is renewed. `Stator-Expires` is the expiry that it now has, or the earliest of its siblings, and is
+        absent if the key does not expire. The `ETag` is unchanged, and the context covers no version.
+      headers:
+        ETag: {$ref: '#/components/headers/ETag'}
         Stator-Context: {$ref: '#/components/headers/StatorContext'}
         Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
         Stator-Write: {$ref: '#/components/headers/StatorWrite'}
@@ -1430,7 +1536,7 @@ components:
       description: A line of a list describes a key, or it is the last line and has only `after`.
       additionalProperties: true
       properties:
-        sum: {type: string, description: The line has this hash of the key's versions with `sums=true`.}
+        sum: {type: string, description: The line has this hash of the versions and their expiries with `sums=true`.}
         key: {type: string, description: The line has the key as text if the key is UTF-8.}
         keyBase64: {type: string, format: byte, description: The line has the key in base64 if the key is not UTF-8.}
         size: {type: integer, format: int64, description: The versions have this many bytes together.}
@@ -1460,7 +1566,7 @@ components:
       required: [op]
       additionalProperties: false
       properties:
-        op: {type: string, enum: [get, put, patch, delete]}
+        op: {type: string, enum: [get, put, patch, touch, delete]}
         key: {type: string, minLength: 1, maxLength: 1024, description: The key is this text in UTF-8.}
         keyBase64: {type: string, format: byte, description: The key is these bytes in base64.}
         value:
@@ -1474,9 +1580,10 @@ components:
           description: |
             A put stores this type, by default `application/octet-stream`. The body of a patch has this type, by default
             `application/merge-patch+json`.
-        ttl: {type: string, description: A put or patch takes the field as `Stator-Ttl`.}
-        expires: {type: string, description: A put or patch takes the field as `Stator-Expires`.}
-        context: {type: string, description: A write takes the field as `Stator-Context`.}
+        ttl: {type: string, description: 'A put, patch or touch takes the field as `Stator-Ttl`.'}
+        expires: {type: string, description: 'A put, patch or touch takes the field as `Stator-Expires`.'}
+        ttlScope: {type: string, enum: [fields, object], description: A patch takes the field as `Stator-Ttl-Scope`.}
+        context: {type: string, description: A write other than a touch takes the field as `Stator-Context`.}
         writeId: {type: string, description: A write takes the field as `Stator-Write-Id`.}
         retry: {type: boolean, description: A write takes the field as `Stator-Retry`.}
         ifMatch: {type: string, description: 'The field is an `etag` or `*`, as in `If-Match`.'}
@@ -1522,7 +1629,7 @@ components:
         etag: {type: string, description: The tag is for `ifMatch` and `ifNoneMatch`.}
         siblings: {type: integer, description: The key has this many versions.}
         write: {type: string, description: 'These owners and hints hold the write, as in `Stator-Write`.'}
-        expires: {type: string, format: date-time, description: The value of the put expires at this time.}
+        expires: {type: string, format: date-time, description: What the write has set or renewed expires then.}
         versions:
           type: array
           description: A get has one version with the status 200, and several with 300.
