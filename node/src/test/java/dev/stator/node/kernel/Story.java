@@ -11,6 +11,7 @@ import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.MerkleRequest;
 import dev.stator.node.message.Message;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.PartitionRequest;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
@@ -276,6 +277,11 @@ public final class Story {
 
     static ClientWrite delete(String writeId, CausalContext context) {
         return ClientWrite.delete(KEY, writeId, Optional.of(context), Condition.NONE);
+    }
+
+    static ClientWrite touch(long ttlMillis) {
+        return ClientWrite.of(
+                KEY, new Operation.Touch(), ttlMillis, new byte[0], "id", Optional.empty(), Condition.NONE);
     }
 
     static ClientWrite on(Condition condition, ClientWrite write) {

@@ -4,6 +4,7 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Generation;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.AgeLimits;
+import dev.stator.node.version.Dot;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.Version;
@@ -13,10 +14,12 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /**
- * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions within a bound,
+ * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions and renewals within a bound,
  * without any read; the leaves of each disk are the sums over its records (PROTOCOL §5); and all nodes agree on each
  * member's state and generation (PROTOCOL §4).
  */
@@ -119,9 +122,13 @@ final class Convergence {
     }
 
     private static boolean sameLive(KeyState one, KeyState other) {
-        return one.live().stream()
-                .map(Version::dot)
-                .toList()
-                .equals(other.live().stream().map(Version::dot).toList());
+        return expiries(one).equals(expiries(other));
+    }
+
+    private static Map<Dot, Long> expiries(KeyState state) {
+        return state.live().stream()
+                .collect(Collectors.toMap(
+                        Version::dot,
+                        one -> one.sibling().isRenewed() ? one.sibling().expires() : 0));
     }
 }

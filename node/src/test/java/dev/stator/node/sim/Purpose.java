@@ -53,7 +53,13 @@ enum Purpose {
     PURGE_RACES,
 
     /** Objects of fields (PROTOCOL §7): the users are {@link Shopper}s, under the faults that the swarm has drawn. */
-    PATCHES;
+    PATCHES,
+
+    /**
+     * Renewals (PROTOCOL §8): the users are {@link Visitor}s. Owners miss renewals for long, disks fill up, and clocks
+     * are right, nearly right, or off.
+     */
+    RENEWALS;
 
     private static final List<int[]> FOR_DELETION =
             List.of(new int[] {3, 2, 2}, new int[] {3, 2, 2}, new int[] {3, 1, 2});
@@ -70,12 +76,13 @@ enum Purpose {
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
     private static final double MOVED = 0.12;
+    private static final double RENEWING_FROM = 0.84;
     private static final double PATCHING_FROM = 0.9;
 
     static Purpose drawn(Chance chance) {
         double dice = chance.fork("apart").fraction();
-        if (dice >= PATCHING_FROM) {
-            return PATCHES;
+        if (dice >= RENEWING_FROM) {
+            return dice >= PATCHING_FROM ? PATCHES : RENEWALS;
         }
         if (dice >= STRAGGLING_FROM) {
             double beyond = dice - STRAGGLING_FROM - STRAGGLING;
@@ -127,6 +134,7 @@ enum Purpose {
             case STRAGGLERS -> stragglers(swarm, chance);
             case PURGE_RACES -> purgeRaces(swarm, chance);
             case EXPIRY -> expiry(swarm, chance);
+            case RENEWALS -> renewals(swarm, chance);
             default -> throw new IllegalStateException("no swarm is defined for " + this);
         }
     }
@@ -260,6 +268,35 @@ enum Purpose {
             swarm.lifetimes = new Lifetimes(
                     chance.between(500, 8_000), chance.between(1_000, 4_000), chance.between(1_000, 20_000), 24);
         }
+    }
+
+    /** W is a majority and no disk loses data, so the owners that a node reaches include one with each renewal. */
+    private static void renewals(Swarm swarm, Chance chance) {
+        swarm.faults = some(
+                chance,
+                0.4,
+                6 * SECONDS,
+                Faults.CRASHES,
+                Faults.POWER_CUTS,
+                Faults.PAUSES,
+                Faults.PARTITIONS,
+                Faults.CLOGS,
+                Faults.BAD_WEATHER,
+                Faults.MOVES,
+                Faults.RIFTS,
+                Faults.ABSENCES,
+                Faults.BLIND_SPOTS);
+        swarm.faults.putAll(some(chance, 0.8, 3 * SECONDS, Faults.FULL_DISKS));
+        swarm.faults.putIfAbsent(Faults.PARTITIONS, 20 * SECONDS);
+        ofQuorums(swarm, FOR_RETRIES, chance);
+        swarm.nodes = swarm.settings.factor() + chance.between(1, 2);
+        if (chance.happens(0.3)) {
+            swarm.setConflictResolution(StoreSettings.ConflictResolution.LAST_WRITE_WINS);
+        }
+        swarm.keys = chance.between(10, 40);
+        swarm.users = chance.between(3, 6);
+        swarm.thinkNanos = chance.logarithmic(100 * MILLIS, 700 * MILLIS);
+        swarm.skewMillis = chance.oneOf(List.of(0L, 100L, 400L, 60_000L));
     }
 
     /** Sets one shard, fast disks, right clocks, and enough time for several purges. */

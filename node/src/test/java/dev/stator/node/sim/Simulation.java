@@ -66,6 +66,8 @@ public final class Simulation {
         this.requests = new Requests(cluster);
         if (swarm.purpose == Purpose.PATCHES) {
             checkPatches();
+        } else if (swarm.purpose == Purpose.RENEWALS) {
+            checkRenewals();
         } else {
             checkValues();
         }
@@ -94,6 +96,12 @@ public final class Simulation {
         history.add(new AckedWrites(history, cluster, purges));
         history.add(new PatchPromises(history, cluster, attempts, purges));
         history.add(new NestedMembers(history, attempts, purges));
+    }
+
+    private void checkRenewals() {
+        checkStore();
+        history.add(swarm.isLastWriteWins() ? new RegisterPurges(history, cluster) : new Purges(history, cluster));
+        history.add(new Renewals(history, cluster));
     }
 
     private void checkValues() {
@@ -177,6 +185,8 @@ public final class Simulation {
                 }
                 if (swarm.purpose == Purpose.PATCHES) {
                     new Shopper(cluster, requests, i, own, chance.fork("user" + i), end).scheduleNext();
+                } else if (swarm.purpose == Purpose.RENEWALS) {
+                    new Visitor(cluster, requests, i, own, chance.fork("user" + i), end).scheduleNext();
                 } else {
                     new User(cluster, requests, i, own, trim.requestKindsOf(swarm), chance.fork("user" + i), end)
                             .scheduleNext();

@@ -78,6 +78,8 @@ class SimulationTest {
             "checked a deleted hint",
             "shown before it expired",
             "expired",
+            "checked a renewal",
+            "checked a delete beside renewals",
             "field tombstone dropped",
             "checked a nested member",
             "checked a list",

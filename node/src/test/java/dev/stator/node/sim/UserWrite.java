@@ -74,7 +74,8 @@ final class UserWrite {
 
     @Override
     public String toString() {
-        return "w" + number + (request.isDelete() ? "(delete)" : "")
+        return "w" + number
+                + (request.isDelete() ? "(delete)" : request.operation().renews() ? "(renewal)" : "")
                 + (isPlain() ? "" : request.context().get().dots());
     }
 }

@@ -16,6 +16,7 @@ import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.MerkleRequest;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.PageRequest;
 import dev.stator.node.message.Profile;
 import dev.stator.node.message.PurgeStep;
@@ -36,6 +37,7 @@ import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
+import dev.stator.node.version.Renewal;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Spelled;
 import dev.stator.node.version.StoredType;
@@ -136,11 +138,18 @@ final class FrameSamples {
         add("patch", new Request.Forward(ID, 400, 402, 401, false, false, false, patch));
         ClientWrite whole = Spelled.write(KEY, Spelled.WHOLE_OBJECT, BYTES, "id", Optional.of(context), match);
         add("whole", new Request.Forward(ID, 400, 402, 401, false, false, false, whole));
+        add("renewing", forward(new Operation.MergePatch(true), BYTES));
+        add("touch", forward(new Operation.Touch(), new byte[0]));
+        add(
+                "renewed",
+                new Reply.Outcome(ID, new WriteOutcome.Written(context, new WriteIdentity(-400), 4, 2, 1, 3, 401)));
+        add("renewed", new Reply.State(ID, Renewal.of(STATE, 0, 400_000)));
         add(new Request.Confirm(ID, 400, KEY, 401, new RequestId(402)));
         add(new Reply.NotMe(ID, Reply.Reason.NOT_OWNER, 400));
         for (WriteOutcome outcome : List.of(
                 new WriteOutcome.Written(context, new WriteIdentity(-400), 4, 2, 1, 3),
                 new WriteOutcome.NothingToDelete(2),
+                new WriteOutcome.NothingToRenew(),
                 new WriteOutcome.ConditionFailed(),
                 new WriteOutcome.TooManySiblings(400, 401),
                 new WriteOutcome.PlainValue(),
@@ -259,6 +268,11 @@ final class FrameSamples {
                 .state()
                 .put(first.ack(), Sibling.tombstone(new WriteIdentity(316), 317), new Actor(318, 319))
                 .state();
+    }
+
+    private static Request.Forward forward(Operation operation, byte[] bytes) {
+        ClientWrite write = ClientWrite.of(KEY, operation, 60_000, bytes, "id", Optional.empty(), Condition.NONE);
+        return new Request.Forward(ID, 400, 402, 401, false, false, false, write);
     }
 
     /** A version of each {@link FieldRole}. */

@@ -12,6 +12,7 @@ final class Mutants {
                     RunMutants.ALL,
                     WriteMutants.ALL,
                     PatchMutants.ALL,
+                    RenewalMutants.ALL,
                     SpreadMutants.ALL,
                     ReadMutants.ALL,
                     ListMutants.ALL,
