@@ -306,7 +306,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Kills a node with SIGKILL. Returns once the supervisor has started it again under another pid. */
-    void killAndAwaitReturn(int index) {
+    public void killAndAwaitReturn(int index) {
         Node before = node(index);
         ProcessHandle.of(before.pid()).orElseThrow().destroyForcibly();
         awaitReturn(before, index);
