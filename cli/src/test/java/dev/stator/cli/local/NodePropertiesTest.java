@@ -42,7 +42,7 @@ class NodePropertiesTest {
 
         assertThat(silent).doesNotContain("hintBytesMax");
         assertThat(NodeConfig.read(file).limits().hintBytesMax())
-                .isEqualTo(started(store).hintBytesMax())
+                .isEqualTo(started(store).limits().hintBytesMax())
                 .isEqualTo(store.getSpec().hintedHandoff().bytesMax());
     }
 
