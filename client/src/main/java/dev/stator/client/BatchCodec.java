@@ -31,21 +31,15 @@ import java.util.Optional;
  * rest of the client treats both alike. Pure.
  */
 final class BatchCodec {
-    private static final Map<String, String> FIELDS = Map.of(
-            "content-type",
-            "contentType",
-            "stator-context",
-            "context",
-            "stator-write-id",
-            "writeId",
-            "stator-ttl",
-            "ttl",
-            "stator-ttl-scope",
-            "ttlScope",
-            "if-match",
-            "ifMatch",
-            "if-none-match",
-            "ifNoneMatch");
+    private static final Map<String, String> FIELDS = Map.ofEntries(
+            Map.entry("content-type", "contentType"),
+            Map.entry("stator-context", "context"),
+            Map.entry("stator-write-id", "writeId"),
+            Map.entry("stator-ttl", "ttl"),
+            Map.entry("stator-expires", "expires"),
+            Map.entry("stator-ttl-scope", "ttlScope"),
+            Map.entry("if-match", "ifMatch"),
+            Map.entry("if-none-match", "ifNoneMatch"));
 
     private static final Map<String, String> HEADERS =
             Map.of("context", "stator-context", "etag", "etag", "siblings", "stator-siblings", "write", "stator-write");

@@ -3,6 +3,7 @@ package dev.stator.client;
 import dev.stator.ring.Key;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -44,9 +45,14 @@ public final class BatchingClient {
         return patch(key, json, WriteOptions.PLAIN);
     }
 
-    /** See {@link StatorClient#touch}. */
+    /** See {@link StatorClient#touch(Key, Duration)}. */
     public CompletableFuture<TouchResult> touch(Key key, Duration ttl) {
         return send(Query.touch(key, ttl), Results::ofTouch);
+    }
+
+    /** See {@link StatorClient#touch(Key, Instant)}. */
+    public CompletableFuture<TouchResult> touch(Key key, Instant until) {
+        return send(Query.touch(key, until), Results::ofTouch);
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {

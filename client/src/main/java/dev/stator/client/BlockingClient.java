@@ -4,6 +4,7 @@ import dev.stator.ring.Key;
 import dev.stator.ring.Utf8;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -55,9 +56,14 @@ public final class BlockingClient {
         return patch(key, json, WriteOptions.PLAIN);
     }
 
-    /** See {@link StatorClient#touch}. */
+    /** See {@link StatorClient#touch(Key, Duration)}. */
     public TouchResult touch(Key key, Duration ttl) throws InterruptedException {
         return client.await(Query.touch(key, ttl), Results::ofTouch);
+    }
+
+    /** See {@link StatorClient#touch(Key, Instant)}. */
+    public TouchResult touch(Key key, Instant until) throws InterruptedException {
+        return client.await(Query.touch(key, until), Results::ofTouch);
     }
 
     public WriteResult delete(Key key, WriteOptions options) throws InterruptedException {

@@ -165,7 +165,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
 
     @Override
     public void answered(Answer received, boolean isReusable) {
-        Answer answer = NodeAnswers.checked(query, received);
+        Answer answer = OlderRelease.translated(query, NodeAnswers.checked(query, received));
         nodes.heed(node, answer, clock.nanos());
         nodes.clocks().heard(node, answer.header("stator-time"), clock.nanos());
         NodeConnections.Connection used = connection;

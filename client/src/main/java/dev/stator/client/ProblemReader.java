@@ -89,9 +89,14 @@ final class ProblemReader {
         return problem.has("unknownParameter") || isUnknownParameterOfOlderNode(problem);
     }
 
-    /** Nodes up to release c6b4fc2 say it only in words. No other decision depends on the text of a problem. */
+    /** Nodes up to release c6b4fc2 say it only in words. */
     private static boolean isUnknownParameterOfOlderNode(JsonNode problem) {
         return problem.path("detail").asText().startsWith("unknown query parameter");
+    }
+
+    /** Returns whether a node refuses a header that it does not know. Those up to c6b4fc2 say it only in words. */
+    static boolean saysUnknownHeader(Answer answer, String name) {
+        return answer.status() == 400 && parse(answer).path("detail").asText().startsWith("unknown header '" + name);
     }
 
     /** Returns whether a node has not begun an operation of a batch. */

@@ -4,6 +4,7 @@ import dev.stator.ring.Key;
 import dev.stator.ring.Utf8;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,7 +31,14 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
     }
 
     static Query touch(Key key, Duration ttl) {
-        List<String> headers = List.of("stator-ttl", ttl.toMillis() + "ms");
+        return touch(key, List.of("stator-ttl", ttl.toMillis() + "ms"));
+    }
+
+    static Query touch(Key key, Instant until) {
+        return touch(key, List.of("stator-expires", until.toString()));
+    }
+
+    private static Query touch(Key key, List<String> headers) {
         return new Query(Optional.of(key), HttpMethod.POST, KeyPath.target(key), headers, NO_BODY);
     }
 
@@ -40,6 +48,11 @@ record Query(Optional<Key> key, HttpMethod method, String path, List<String> hea
 
     boolean isTouch() {
         return method == HttpMethod.POST && !isBatch();
+    }
+
+    /** Returns whether this is a touch, or a patch that renews its object. */
+    boolean renews() {
+        return isTouch() || headers.contains("stator-ttl-scope");
     }
 
     /** Returns whether this is a put or a patch: the writes with a body, a content type and a TTL. */

@@ -152,7 +152,8 @@ public final class StatorClient implements AutoCloseable {
      *
      * @param json an object in UTF-8, in which null removes a field. The array itself is sent: do not change it until
      *     the future is complete
-     * @param options without a context. A TTL applies to the fields that this patch sets, and with {@link WriteOptions#withObjectTtl} renews the others
+     * @param options without a context. A TTL applies to the fields that this patch sets, and with {@link
+     *     WriteOptions#withObjectTtl} renews the others
      */
     public CompletableFuture<WriteResult> patch(Key key, byte[] json, WriteOptions options) {
         return send(patching(key, json, options), Results::ofWrite, callbacks);
@@ -185,6 +186,11 @@ public final class StatorClient implements AutoCloseable {
      */
     public CompletableFuture<TouchResult> touch(Key key, Duration ttl) {
         return send(Query.touch(key, ttl), Results::ofTouch, callbacks);
+    }
+
+    /** Renews the key until this time at least. See {@link #touch(Key, Duration)}. */
+    public CompletableFuture<TouchResult> touch(Key key, Instant until) {
+        return send(Query.touch(key, until), Results::ofTouch, callbacks);
     }
 
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
@@ -310,7 +316,7 @@ public final class StatorClient implements AutoCloseable {
 
     Query write(HttpMethod method, Key key, WriteOptions options, byte[] value) {
         String writeId = options.writeId().orElseGet(() -> writeIdPrefix + Long.toHexString(writes.incrementAndGet()));
-        return new Query(Optional.of(key), method, KeyPath.target(key), options.headers(writeId), value);
+        return new Query(Optional.of(key), method, KeyPath.target(key), options.headers(method, writeId), value);
     }
 
     Query patching(Key key, byte[] json, WriteOptions options) {

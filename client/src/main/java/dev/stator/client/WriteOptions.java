@@ -1,5 +1,6 @@
 package dev.stator.client;
 
+import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,16 +75,19 @@ public record WriteOptions(
     }
 
     public WriteOptions withTtl(Duration lifetime) {
-        return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime), renewsObject);
+        return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime), false);
     }
 
-    /** Returns options of a patch whose TTL also renews the other fields of the object, as a touch does. */
+    /**
+     * Returns options with a TTL for all that the key holds: a patch also renews the fields that it does not name, as a
+     * touch does. For other writes this is {@link #withTtl}, since the TTL of a put covers its whole value anyway.
+     */
     public WriteOptions withObjectTtl(Duration lifetime) {
         return new WriteOptions(context, contentType, ifMatch, ifAbsent, writeId, Optional.of(lifetime), true);
     }
 
     /** Returns HTTP headers, names and values in turn. */
-    List<String> headers(String id) {
+    List<String> headers(HttpMethod method, String id) {
         List<String> headers = new ArrayList<>(6);
         Collections.addAll(headers, "stator-write-id", id);
         if (writeId.isPresent()) { // the caller may have sent it before
@@ -98,7 +102,7 @@ public record WriteOptions(
             Collections.addAll(headers, "if-none-match", "*");
         }
         ttl.ifPresent(lifetime -> Collections.addAll(headers, "stator-ttl", lifetime.toMillis() + "ms"));
-        if (renewsObject) {
+        if (renewsObject && method == HttpMethod.PATCH) {
             Collections.addAll(headers, "stator-ttl-scope", "object");
         }
         return headers;
