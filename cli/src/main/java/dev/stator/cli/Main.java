@@ -23,6 +23,7 @@ import dev.stator.cli.command.key.KeysCommand;
 import dev.stator.cli.command.key.PatchCommand;
 import dev.stator.cli.command.key.PutCommand;
 import dev.stator.cli.command.key.RingCommand;
+import dev.stator.cli.command.key.TouchCommand;
 import dev.stator.cli.command.sizing.BenchCommand;
 import dev.stator.cli.command.sizing.PlanCommand;
 import dev.stator.cli.data.ListingFailed;
@@ -58,8 +59,9 @@ import picocli.CommandLine.Spec;
             "  stator status",
             "  stator down",
             "",
-            "Exit codes: 0 success, 1 failure, 2 wrong usage; for 'get' also 4 no",
-            "value, 5 several versions. Errors are one line on standard error."
+            "Exit codes: 0 success, 1 failure, 2 wrong usage; for 'get' and 'touch'",
+            "also 4 no value, and for 'get' 5 several versions. Errors are one line on",
+            "standard error."
         })
 public final class Main implements Callable<Integer>, Supplier<Terminal> {
     static final int FAILED = 1;
@@ -67,8 +69,8 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
 
     /** In the order of the help. */
     private static final List<String> COMMANDS =
-            List.of(("up down stop start status env ring get put patch delete keys import export backup restore plan"
-                            + " bench apply completion help supervise")
+            List.of(("up down stop start status env ring get put patch touch delete keys import export backup restore"
+                            + " plan bench apply completion help supervise")
                     .split(" "));
 
     private final Terminal terminal;
@@ -165,6 +167,7 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
             case "get" -> new GetCommand();
             case "put" -> new PutCommand();
             case "patch" -> new PatchCommand();
+            case "touch" -> new TouchCommand();
             case "delete" -> new DeleteCommand();
             case "keys" -> new KeysCommand();
             case "import" -> new ImportCommand();

@@ -24,6 +24,7 @@ class CompletionCommandTest {
                 .doesNotContain("supervise", "get");
         assertThat(completed("stator", "put", "--con")).contains("--context", "--content-type");
         assertThat(completed("stator", "pa")).contains("patch");
+        assertThat(completed("stator", "touch", "--")).contains("--ttl", "--expires");
     }
 
     /** Returns what bash offers for the last word. */

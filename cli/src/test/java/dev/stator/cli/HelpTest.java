@@ -19,6 +19,7 @@ class HelpTest {
         "get",
         "put",
         "patch",
+        "touch",
         "delete",
         "keys",
         "import",
@@ -44,7 +45,8 @@ class HelpTest {
                 "get | KEY; --context; --out=FILE; --endpoint=URL; --ca=FILE; --data=DIR; --timeout=DURATION; Exit "
                         + "codes:",
                 "put | KEY [VALUE]; -f, --file=FILE; --context=TOKEN; --content-type=TYPE; --endpoint=URL; --ca=FILE",
-                "patch | KEY [JSON]; -f, --file=FILE; --ttl=DURATION; --endpoint=URL; --ca=FILE; Examples:",
+                "patch | KEY [JSON]; -f, --file=FILE; --ttl=DURATION; --renew; --endpoint=URL; --ca=FILE; Examples:",
+                "touch | KEY...; --ttl=DURATION; --expires=TIME; --endpoint=URL; Exit codes:; Examples:",
                 "delete | KEY; --prefix=P; --yes; --context=TOKEN; --endpoint=URL; --ca=FILE; --data=DIR",
                 "keys | --prefix=P; --json; --endpoint=URL; --ca=FILE; --data=DIR; Examples:",
                 "import | FILE; --replace; --encoding=NAME; --endpoint=URL; --data=DIR; Examples:",

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The KEY of a get or delete. It may be a name that {@code stator keys} has printed, but any such name is also a key of
- * its own. The key as it is typed goes first.
+ * The KEY of a get, touch or delete. It may be a name that {@code stator keys} has printed, but any such name is also a
+ * key of its own. The key as it is typed goes first.
  *
  * @param decoded the other key that has this name
  */
@@ -37,8 +37,9 @@ record KeyArgument(String word, Key typed, Optional<Key> decoded) {
     static Key asTyped(String word, Terminal terminal) throws UsageException {
         Key key = Keys.of(word);
         if (KeyNames.decoded(word).isPresent()) {
-            terminal.warn("the key " + PrintableText.quoted(word)
-                    + " is taken as it is typed; only get and delete decode the" + " names that 'stator keys' prints");
+            terminal.warn(
+                    "the key " + PrintableText.quoted(word)
+                            + " is taken as it is typed; only get, touch and delete decode the names that 'stator keys' prints");
         }
         return key;
     }

@@ -2,10 +2,12 @@ package dev.stator.cli.command.key;
 
 import dev.stator.cli.command.StoreOption;
 import dev.stator.cli.command.Subcommand;
+import dev.stator.cli.command.UsageException;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.ring.Key;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Parameters;
             "  stator patch cart/ada '{\"tea\":2,\"jam\":1}'",
             "  stator patch cart/ada '{\"tea\":null}'    (removes the field)",
             "  stator patch cart/ada '{\"coupon\":\"X7\"}' --ttl 1h",
+            "  stator patch cart/ada '{\"rum\":1}' --ttl 30d --renew",
             "  stator patch settings -f changes.json"
         })
 public final class PatchCommand extends Subcommand {
@@ -52,16 +55,32 @@ public final class PatchCommand extends Subcommand {
             description = "Remove the fields that this patch sets after this time, as 90s, 15m, 12h or 30d.")
     private @Nullable String ttl;
 
+    @Option(names = "--renew", description = "With --ttl: also renew the other fields, as 'stator touch' does.")
+    private boolean renews;
+
     @Mixin
     private StoreOption store = new StoreOption();
 
     @Override
     public Integer call() throws Exception {
-        WriteOptions how = ttl == null ? write.asked() : write.asked().withTtl(WriteOption.lifetime(ttl));
+        WriteOptions how = how();
         Key wanted = KeyArgument.asTyped(key, terminal());
         byte[] bytes = new ValueArgument("JSON", json, file).bytes(terminal());
         try (StatorClient client = store.client()) {
             return write.report(client.blocking().patch(wanted, bytes, how));
         }
+    }
+
+    private WriteOptions how() throws UsageException {
+        if (ttl != null) {
+            Duration lifetime = WriteOption.lifetime(ttl);
+            return renews
+                    ? write.asked().withObjectTtl(lifetime)
+                    : write.asked().withTtl(lifetime);
+        }
+        if (renews) {
+            throw new UsageException("--renew needs --ttl");
+        }
+        return write.asked();
     }
 }
