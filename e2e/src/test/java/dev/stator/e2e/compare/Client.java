@@ -14,6 +14,11 @@ interface Client extends AutoCloseable {
         throw new IllegalStateException("this system has no JSON objects");
     }
 
+    /** Returns the values with a TTL, which only a Stator store has. */
+    default ExpiringValues expiring() {
+        throw new IllegalStateException("this system has no touches");
+    }
+
     @Override
     void close();
 }

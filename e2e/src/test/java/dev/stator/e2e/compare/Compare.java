@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
             "",
             "The workloads 'patches' and 'updates' change one of 20 fields of a JSON object, by a patch or by a get",
             "and a put with its context. The get and the put count as one request. Both need conflicts=Siblings.",
+            "The workloads 'touches' and 'rewrites' renew the TTL of a value in the same two ways, in Stator alone.",
             "",
             "'CPU us' is the processor time of all nodes per request, and 'Ratio' divides it by the first system's.",
             "It includes 'Deferred us', which the nodes use after the last answer of a turn until they are quiet.",
@@ -166,7 +167,7 @@ public final class Compare implements Callable<Integer> {
         Waiting waiting = new Waiting(Duration.ofMinutes(waitMinutes));
         boolean hasObjects = workloads.stream().anyMatch(Workload.ON_OBJECTS::contains);
         WarmUp warmUp = new WarmUp(
-                hasObjects ? workloads : Workload.ON_VALUES,
+                Workload.ON_VALUES.containsAll(workloads) ? Workload.ON_VALUES : workloads,
                 Duration.ofSeconds(warmPeriodSeconds),
                 Duration.ofSeconds(Math.min(warmMinSeconds, warmMaxSeconds)),
                 Duration.ofSeconds(warmMaxSeconds));
@@ -174,6 +175,10 @@ public final class Compare implements Callable<Integer> {
         require(
                 !hasObjects || specs.stream().allMatch(spec -> spec.conflicts().equals("Siblings")),
                 "the workloads patches and updates need conflicts=Siblings in each --system");
+        require(
+                workloads.stream().noneMatch(Workload.ON_EXPIRING::contains)
+                        || specs.stream().noneMatch(SystemSpec::isCassandra),
+                "the workloads touches and rewrites need Stator in each --system");
         specs.forEach(SystemSpec::requirePrograms);
 
         try (Contenders contenders = Contenders.open(dir, keeps)) {
@@ -194,7 +199,7 @@ public final class Compare implements Callable<Integer> {
                 system.requireMatch(restarts.contains(spec.name()));
                 systems.add(system);
             }
-            prepare(systems, warmUp, hasObjects);
+            prepare(systems, warmUp, workloads);
             measure(systems, workloads, rate);
         }
     }
@@ -213,13 +218,11 @@ public final class Compare implements Callable<Integer> {
     }
 
     /** A system that is warm gets one period too, because its client in this JVM is cold. */
-    private void prepare(List<Contender> systems, WarmUp warmUp, boolean hasObjects)
+    private void prepare(List<Contender> systems, WarmUp warmUp, List<Workload> workloads)
             throws IOException, InterruptedException {
         for (Contender system : systems) {
             system.prepare(restarts.contains(system.name()));
-            if (hasObjects) {
-                system.loadObjects();
-            }
+            system.loadKeysOf(workloads);
             system.awaitQuiet();
         }
         for (Contender system : systems) {

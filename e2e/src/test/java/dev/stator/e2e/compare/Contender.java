@@ -102,9 +102,16 @@ final class Contender {
         client = servers.connect();
     }
 
-    void loadObjects() {
-        Progress.say("loading %,d objects of each kind into %s", data.keys(), name());
-        Objects.requireNonNull(client).objects().load(data.keys());
+    /** Loads the further keys that these workloads need. */
+    void loadKeysOf(List<Workload> workloads) {
+        if (workloads.stream().anyMatch(Workload.ON_OBJECTS::contains)) {
+            Progress.say("loading %,d objects of each kind into %s", data.keys(), name());
+            Objects.requireNonNull(client).objects().load(data.keys());
+        }
+        if (workloads.stream().anyMatch(Workload.ON_EXPIRING::contains)) {
+            Progress.say("loading %,d values with a TTL into %s", data.keys(), name());
+            Objects.requireNonNull(client).expiring().load(data);
+        }
     }
 
     boolean isWarm() throws IOException {

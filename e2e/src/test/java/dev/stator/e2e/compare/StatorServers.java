@@ -105,6 +105,11 @@ final class StatorServers implements Servers {
         }
 
         @Override
+        public ExpiringValues expiring() {
+            return new ExpiringValues(client);
+        }
+
+        @Override
         public void close() {
             client.close();
         }

@@ -5,11 +5,13 @@ import java.util.stream.Stream;
 
 /** A mix of reads and writes of uniformly chosen keys. */
 record Workload(String name, double readShare, Write write) {
-    /** The kinds of writes. A patch and an update change one field of a JSON object, and have keys of their own. */
+    /** The kinds of writes. A patch and an update change one field of a JSON object, and a touch and a rewrite renew a TTL. These four have keys of their own. */
     enum Write {
         OVERWRITE,
         PATCH,
-        UPDATE
+        UPDATE,
+        TOUCH,
+        REWRITE
     }
 
     static final List<Workload> ON_VALUES = List.of(
@@ -18,8 +20,10 @@ record Workload(String name, double readShare, Write write) {
             new Workload("95-reads", 0.95, Write.OVERWRITE));
     static final List<Workload> ON_OBJECTS =
             List.of(new Workload("patches", 0, Write.PATCH), new Workload("updates", 0, Write.UPDATE));
+    static final List<Workload> ON_EXPIRING =
+            List.of(new Workload("touches", 0, Write.TOUCH), new Workload("rewrites", 0, Write.REWRITE));
     private static final List<Workload> ALL =
-            Stream.concat(ON_VALUES.stream(), ON_OBJECTS.stream()).toList();
+            Stream.of(ON_VALUES, ON_OBJECTS, ON_EXPIRING).flatMap(List::stream).toList();
 
     static Workload named(String name) {
         return ALL.stream()

@@ -16,6 +16,8 @@ record WorkloadRequests(Client client, DataSet data, Workload workload) implemen
         }
         return switch (workload.write()) {
             case OVERWRITE -> client.write(number, data.value(random.nextLong()));
+            case TOUCH -> client.expiring().touch(number);
+            case REWRITE -> client.expiring().rewrite(number);
             case PATCH -> client.objects().patch(number, random.nextInt(JsonObjects.FIELDS), random.nextLong());
             case UPDATE -> client.objects().update(number, random.nextInt(JsonObjects.FIELDS), random.nextLong());
         };
