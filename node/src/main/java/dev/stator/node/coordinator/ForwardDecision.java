@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A refusal counts only if no other attempt may have been carried out. Otherwise the outcome is that of the other
  *       attempt, or unknown.
  *   <li>If all targets have refused, and one of them for a full disk, all further fallbacks become targets.
- *   <li>If all nodes in reach have refused, and some of them for a full disk or a wrong clock, these are asked once
- *       more, one after the other, and the first that can take the write does so.
+ *   <li>If all nodes in reach have refused, and some of them for a full disk, a wrong clock or a late arrival, these
+ *       are asked once more, one after the other, and the first that can take the write does so.
  *   <li>The nodes that seem to be out of reach are asked at the end.
  * </ol>
  *
@@ -128,12 +128,16 @@ final class ForwardDecision {
 
     private void recordReluctance(Target target, Reply.Reason reason) {
         isAnyFull |= reason == Reply.Reason.DISK_FULL;
-        boolean isReluctant = reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.CLOCK;
+        boolean isReluctant =
+                reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.CLOCK || reason == Reply.Reason.LATE;
         if (isReluctant && !isLastTurn) {
             reluctant.add(target);
         }
-        if (reason == Reply.Reason.DISK_FULL
-                && rejection.why() != WriteOutcome.Why.CONDITION_UNCHECKED) { // room would not help
+        boolean wouldRoomHelp =
+                rejection.why() != WriteOutcome.Why.CONDITION_UNCHECKED && rejection.why() != WriteOutcome.Why.LATE;
+        if (reason == Reply.Reason.LATE && isLastTurn) {
+            rejection = new WriteOutcome.Rejected(WriteOutcome.Why.LATE, 0, required);
+        } else if (reason == Reply.Reason.DISK_FULL && wouldRoomHelp) {
             rejection = new WriteOutcome.Rejected(WriteOutcome.Why.DISK_FULL, 0, required);
         }
     }

@@ -102,6 +102,17 @@ class ForwardDecisionTest {
     }
 
     @Test
+    void nodeThatGotTheWriteTooLateIsAskedAgainOnceAllHaveRefused() {
+        Reply.Reason late = Reply.Reason.LATE;
+        Reply.Reason full = Reply.Reason.DISK_FULL;
+
+        assertThat(steps("a", late, "b", Reply.Reason.BUSY, "a", DONE))
+                .containsExactly("a", "b", "a last", DONE.toString());
+        assertThat(steps("a", late, "b", full, "a", late, "b", full, "c", full))
+                .endsWith(new WriteOutcome.Rejected(WriteOutcome.Why.LATE, 0, 2).toString());
+    }
+
+    @Test
     void nodesThatHaveRefusedTwiceAreNotAskedAgain() {
         assertThat(steps(
                         "a", Reply.Reason.DISK_FULL,
