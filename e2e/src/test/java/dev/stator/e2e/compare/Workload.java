@@ -5,7 +5,10 @@ import java.util.stream.Stream;
 
 /** A mix of reads and writes of uniformly chosen keys. */
 record Workload(String name, double readShare, Write write) {
-    /** The kinds of writes. A patch and an update change one field of a JSON object, and a touch and a rewrite renew a TTL. These four have keys of their own. */
+    /**
+     * The kinds of writes. A patch and an update change one field of a JSON object, and a touch and a rewrite renew a
+     * TTL. These four have keys of their own.
+     */
     enum Write {
         OVERWRITE,
         PATCH,

@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>{@link ForwardDecision} says which of them gets the write when. A first attempt may start only within a fifth of
- * the time that is left. After silence for that fifth, another node gets it too, under the same identity. If no node takes the write
- * since the rings of this node and of an owner differ, it begins anew a little later. No target gets the write once its
- * client has given up.
+ * the time that is left. After silence for that fifth, another node gets it too, under the same identity. If no node
+ * takes the write since the rings of this node and of an owner differ, it begins anew a little later. No target gets
+ * the write once its client has given up.
  */
 final class ForwardOperation {
     private static final int SILENCE_DIVISOR = 5;

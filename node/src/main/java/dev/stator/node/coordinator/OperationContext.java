@@ -275,7 +275,8 @@ final class OperationContext {
     /**
      * Why this node leaves the write to another one, before anything is done (PROTOCOL rule 8); null if it coordinates.
      * With little disk space it leaves puts to others, and takes them only if all others refuse and the disk is not
-     * full. It never leaves deletes. With a wrong clock it leaves renewals, and writes that need a stamp (PROTOCOL rule 17).
+     * full. It never leaves deletes. With a wrong clock it leaves renewals, and writes that need a stamp (PROTOCOL rule
+     * 17).
      */
     Reply.@Nullable Reason reluctance(ClusterView view, ClientWrite write, Attempt attempt) {
         if ((settings.keepsLastOnly() || write.operation().renews()) && view.isClockOff() && !attempt.isLast()) {

@@ -44,7 +44,9 @@ final class PatchDecision {
                 bytesMax);
     }
 
-    /** More than an object may have. These do not wait for renewals, or short TTLs would grow the record without bound. */
+    /**
+     * More than an object may have. These do not wait for renewals, or short TTLs would grow the record without bound.
+     */
     private static boolean hasTooManyExpired(KeyState state, long expiredBy, int bytesMax) {
         int fields = 0;
         long bytes = 0;

@@ -9,10 +9,11 @@ import dev.stator.node.version.ShortContext;
  * Whom a write asks before it is decided, and for what (PROTOCOL §1, rules 18, 36 and 37). {@link ReadBeforeWrite}
  * follows it. Pure.
  *
- * @param others how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition or a renewal, or 0; one
- *     more if a fallback coordinates
+ * @param others how many other owners must answer: N-W for a plain write, max(R, N-W+1) - 1 for a condition or a
+ *     renewal, or 0; one more if a fallback coordinates
  * @param readsFirst whether the write depends on what other nodes know, also in their hints
- * @param needsQuorum whether the write is rejected with fewer than R answers. Otherwise it does not wait for slow owners
+ * @param needsQuorum whether the write is rejected with fewer than R answers. Otherwise it does not wait for slow
+ *     owners
  * @param needsValues whether the answers have the bytes of values
  * @param isCleanup whether all owners in reach are asked, to drop field tombstones and expired fields (rules 39 and 43)
  */

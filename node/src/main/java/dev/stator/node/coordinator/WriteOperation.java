@@ -26,14 +26,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put, patch, touch or delete at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation}
- * if this node is the fallback. Replies and timers then drive it through its phases:
+ * One write at its coordinator (PROTOCOL §2). {@link Coordinator} starts it, or {@link ForwardOperation} if this node
+ * is the fallback. Replies and timers then drive it through its phases:
  *
  * <ol>
- *   <li>ASKING: with fewer than W nodes in reach the write is rejected. Other nodes are asked what they know, as the {@link ReadPlan} says. A put is never refused for missing reads.
+ *   <li>ASKING: with fewer than W nodes in reach the write is rejected. Other nodes are asked what they know, as the
+ *       {@link ReadPlan} says. A put is never refused for missing reads.
  *   <li>TAKING: the key is taken, and {@link WriteDecision} decides on its newest state. If another owner knows this
- *       very write, its state is fetched first, and the key is taken again. A touch asks again if it lacks values. It is also taken again after a check that
- *       the client still waits ({@link RequesterCheck}), and while the node has no memory for large siblings.
+ *       very write, its state is fetched first, and the key is taken again. It is also taken again after a check that
+ *       the client still waits ({@link RequesterCheck}), while the node has no memory for large siblings, and after a
+ *       touch has asked for values that this node lacks.
  *   <li>If no owner is in reach, the first fallback does all this on its hint of the key (PROTOCOL rule 8).
  *   <li>SPREADING: {@link ReplicaWrites} writes and sends the state, and ends when W disks hold it.
  * </ol>

@@ -157,7 +157,8 @@ public final class KeyState {
 
     /**
      * Do the times of the versions suggest that users see other values than at this moment (milliseconds since 1970)?
-     * It is a guess: clocks differ, and a version may reach a replica long after it was made. A renewal has no time, so each counts.
+     * It is a guess: clocks differ, and a version may reach a replica long after it was made. A renewal has no time, so
+     * each counts.
      */
     public boolean seemsChangedSince(long millis) {
         for (Version version : live) {

@@ -19,8 +19,9 @@ public record LeafSum(long high, long low) {
     private static final int VERSION_BYTES = 33;
 
     /**
-     * What one record adds: the hash of its key, and of dot, kind and content hash of each live version, and of the expiry of a renewed one. Other
-     * knowledge is left out, so owners with equal live versions have equal sums. A key without live versions adds nothing.
+     * What one record adds: the hash of its key, and of dot, kind and content hash of each live version, and of the
+     * expiry of a renewed one. Other knowledge is left out, so owners with equal live versions have equal sums. A key
+     * without live versions adds nothing.
      */
     public static LeafSum of(Key key, KeyState state) {
         if (state.live().isEmpty()) {

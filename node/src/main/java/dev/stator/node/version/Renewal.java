@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Raises the expiry of versions under their own dots (PROTOCOL §8). A renewal makes no version, so it leaves no sibling,
- * and whatever replaces a dot removes its renewals too. A merge keeps the later expiry of a dot. Pure.
+ * Raises the expiry of versions under their own dots (PROTOCOL §8). A renewal makes no version, so it leaves no
+ * sibling, and whatever replaces a dot removes its renewals too. A merge keeps the later expiry of a dot. Pure.
  */
 public final class Renewal {
     /**

@@ -19,9 +19,9 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions and renewals within a bound,
- * without any read; the leaves of each disk are the sums over its records (PROTOCOL §5); and all nodes agree on each
- * member's state and generation (PROTOCOL §4).
+ * Compares the nodes after all faults have ended (CONSISTENCY G6). Owners have equal live versions and renewals within
+ * a bound, without any read; the leaves of each disk are the sums over its records (PROTOCOL §5); and all nodes agree
+ * on each member's state and generation (PROTOCOL §4).
  */
 final class Convergence {
     private final SimCluster cluster;

@@ -15,8 +15,6 @@ import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
-import dev.stator.node.version.FieldChange;
-import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredType;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
@@ -47,6 +45,7 @@ public final class KeyResource {
 
     private final Gateway gateway;
     private final ContextToken tokens;
+    private final WriteAnswers writeAnswers;
     private final Telemetry telemetry;
     private final int maxValueBytes;
 
@@ -54,6 +53,7 @@ public final class KeyResource {
         this.maxValueBytes = maxValueBytes;
         this.gateway = gateway;
         this.tokens = tokens;
+        this.writeAnswers = new WriteAnswers(tokens);
         this.telemetry = telemetry;
     }
 
@@ -159,7 +159,7 @@ public final class KeyResource {
             if (outcome instanceof WriteOutcome.Written written) {
                 represent(target, write, headers, remaining(timeout, started), written, then);
             } else {
-                then.accept(guarded(true, () -> answer(write, headers, outcome)));
+                then.accept(guarded(true, () -> writeAnswers.of(write, headers, outcome)));
             }
         });
     }
@@ -225,9 +225,9 @@ public final class KeyResource {
                     Answer shown = answer(target, asked, outcome);
                     boolean isShown = shown.status() == 200 || shown.status() == 300;
                     return isShown
-                            ? shown.header(Headers.WRITE, writeHeader(written))
+                            ? shown.header(Headers.WRITE, WriteAnswers.writeHeader(written))
                                     .header(Headers.PREFERENCE_APPLIED, "return=representation")
-                            : answer(write, request, written);
+                            : writeAnswers.of(write, request, written);
                 })));
     }
 
@@ -255,7 +255,7 @@ public final class KeyResource {
         long started = System.nanoTime();
         Consumer<WriteOutcome> ended = outcome -> {
             observe(labelOf(write), endingOf(outcome), started);
-            then.accept(guarded(true, () -> answer(write, headers, outcome)));
+            then.accept(guarded(true, () -> writeAnswers.of(write, headers, outcome)));
         };
         submit(write, headers, timeout, client, outcome -> {
             if (isRetry && outcome instanceof WriteOutcome.NothingToDelete) { // PROTOCOL rule 19
@@ -319,84 +319,6 @@ public final class KeyResource {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         HexFormat hex = HexFormat.of();
         return "~" + hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
-    }
-
-    private Answer answer(ClientWrite write, HttpHeaders request, WriteOutcome outcome) {
-        Key key = write.key();
-        if (outcome instanceof WriteOutcome.Written written) {
-            Answer answer = new Answer(204)
-                    .header(Headers.CONTEXT, tokens.encode(key, written.context()))
-                    .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
-                    .header(Headers.WRITE, writeHeader(written));
-            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, Representation.expires(moment)));
-            return write.isDelete()
-                    ? answer
-                    : answer.header(
-                            HttpHeaderNames.ETAG, '"' + written.identity().toString() + '"');
-        } else if (outcome instanceof WriteOutcome.NothingToDelete) {
-            return new Answer(204)
-                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
-                    .header(Headers.SIBLINGS, "0");
-        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
-            return notApplied(404, "not-found", "the key has no value to renew")
-                    .answer()
-                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY));
-        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
-            return Preconditions.failed(request).ofWrite().answer();
-        } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
-            return notApplied(
-                            428,
-                            "too-many-siblings",
-                            "the key has " + tooMany.siblings() + " concurrent versions of " + tooMany.bytes()
-                                    + " bytes together, and this write would add to them: get the key, merge, and"
-                                    + " write with the Stator-Context of the get")
-                    .with("siblings", tooMany.siblings())
-                    .answer();
-        } else if (outcome instanceof WriteOutcome.Rejected rejected) {
-            return unavailable(rejected.why(), rejected.available(), rejected.required())
-                    .with("outcome", Problem.NOT_APPLIED)
-                    .answer();
-        } else if (outcome instanceof WriteOutcome.Indeterminate unknown) {
-            return Problem.of(
-                            504,
-                            "write-unknown",
-                            unknown.acks() + " of " + unknown.required()
-                                    + " required replicas acknowledged the write in time; it may or may not be applied:"
-                                    + " retry with the same Stator-Write-Id")
-                    .with("outcome", Problem.UNKNOWN)
-                    .with("acks", unknown.acks())
-                    .with("required", unknown.required())
-                    .answer();
-        }
-        return Patches.refusal(outcome)
-                .orElseThrow(() -> new IllegalStateException("no such outcome: " + outcome))
-                .ofWrite()
-                .answer();
-    }
-
-    /**
-     * When the key expires after a renewal, and otherwise what the write has set. The version of a write that is sent
-     * again is that of its first attempt.
-     */
-    private static OptionalLong expiry(ClientWrite write, WriteOutcome.Written written) {
-        if (write.operation().renews()) {
-            return written.renewedUntil() == Sibling.NEVER
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(written.renewedUntil());
-        }
-        return written.context().writes().stream()
-                .filter(known -> write.ttlMillis() != 0 && known.identity().equals(write.identity()))
-                .findFirst()
-                .map(known -> FieldChange.expiryOf(write.sibling(known.time())))
-                .orElse(OptionalLong.empty());
-    }
-
-    private static String writeHeader(WriteOutcome.Written written) {
-        return "owners=" + written.owners() + "; hinted=" + written.hinted() + "; required=" + written.required();
-    }
-
-    private static Problem notApplied(int status, String type, String detail) {
-        return Problem.of(status, type, detail).with("outcome", Problem.NOT_APPLIED);
     }
 
     static Problem unavailable(WriteOutcome.Why why, int available, int required) {

@@ -12,7 +12,8 @@ final class ReadMutants {
                     .foundBy(38)
                     .in(
                             "coordinator/ReadOperation",
-                            "        } else {\n            askInPlaceOf(from);\n        }\n    }\n\n    private void answer",
+                            "        } else {\n            askInPlaceOf(from);\n        }\n    }\n\n"
+                                    + "    private void answer",
                             "        } else {\n"
                                     + "            answer(from, KeyState.EMPTY);\n"
                                     + "        }\n"

@@ -34,8 +34,8 @@ final class WriteMutants {
                     .in(
                             "coordinator/WriteOperation",
                             "keep(route, record, record.state().merge(fetched), same.ack());",
-                            "end(written(route, decided(record.state(), same.ack()), context.settings.writeQuorum(), 0),"
-                                    + " null);"),
+                            "end(written(route, decided(record.state(), same.ack()),"
+                                    + " context.settings.writeQuorum(), 0), null);"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
                     .foundBy(94)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),

@@ -1,0 +1,102 @@
+package dev.stator.node.http.key;
+
+import dev.stator.node.http.message.Answer;
+import dev.stator.node.http.message.Headers;
+import dev.stator.node.http.message.Problem;
+import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.version.CausalContext;
+import dev.stator.node.version.ContextToken;
+import dev.stator.node.version.FieldChange;
+import dev.stator.node.version.Sibling;
+import dev.stator.ring.Key;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.OptionalLong;
+
+/** Turns the outcome of a write into its answer (docs/API.md). */
+final class WriteAnswers {
+    private final ContextToken tokens;
+
+    WriteAnswers(ContextToken tokens) {
+        this.tokens = tokens;
+    }
+
+    Answer of(ClientWrite write, HttpHeaders request, WriteOutcome outcome) {
+        Key key = write.key();
+        if (outcome instanceof WriteOutcome.Written written) {
+            Answer answer = new Answer(204)
+                    .header(Headers.CONTEXT, tokens.encode(key, written.context()))
+                    .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
+                    .header(Headers.WRITE, writeHeader(written));
+            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, Representation.expires(moment)));
+            return write.isDelete()
+                    ? answer
+                    : answer.header(
+                            HttpHeaderNames.ETAG, '"' + written.identity().toString() + '"');
+        } else if (outcome instanceof WriteOutcome.NothingToDelete) {
+            return new Answer(204)
+                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
+                    .header(Headers.SIBLINGS, "0");
+        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
+            return notApplied(404, "not-found", "the key has no value to renew")
+                    .answer()
+                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY));
+        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
+            return Preconditions.failed(request).ofWrite().answer();
+        } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
+            return notApplied(
+                            428,
+                            "too-many-siblings",
+                            "the key has " + tooMany.siblings() + " concurrent versions of " + tooMany.bytes()
+                                    + " bytes together, and this write would add to them: get the key, merge, and"
+                                    + " write with the Stator-Context of the get")
+                    .with("siblings", tooMany.siblings())
+                    .answer();
+        } else if (outcome instanceof WriteOutcome.Rejected rejected) {
+            return KeyResource.unavailable(rejected.why(), rejected.available(), rejected.required())
+                    .with("outcome", Problem.NOT_APPLIED)
+                    .answer();
+        } else if (outcome instanceof WriteOutcome.Indeterminate unknown) {
+            return Problem.of(
+                            504,
+                            "write-unknown",
+                            unknown.acks() + " of " + unknown.required()
+                                    + " required replicas acknowledged the write in time; it may or may not be applied:"
+                                    + " retry with the same Stator-Write-Id")
+                    .with("outcome", Problem.UNKNOWN)
+                    .with("acks", unknown.acks())
+                    .with("required", unknown.required())
+                    .answer();
+        }
+        return Patches.refusal(outcome)
+                .orElseThrow(() -> new IllegalStateException("no such outcome: " + outcome))
+                .ofWrite()
+                .answer();
+    }
+
+    /**
+     * When the key expires after a renewal, and otherwise what the write has set. The version of a write that is sent
+     * again is that of its first attempt.
+     */
+    private static OptionalLong expiry(ClientWrite write, WriteOutcome.Written written) {
+        if (write.operation().renews()) {
+            return written.renewedUntil() == Sibling.NEVER
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(written.renewedUntil());
+        }
+        return written.context().writes().stream()
+                .filter(known -> write.ttlMillis() != 0 && known.identity().equals(write.identity()))
+                .findFirst()
+                .map(known -> FieldChange.expiryOf(write.sibling(known.time())))
+                .orElse(OptionalLong.empty());
+    }
+
+    static String writeHeader(WriteOutcome.Written written) {
+        return "owners=" + written.owners() + "; hinted=" + written.hinted() + "; required=" + written.required();
+    }
+
+    private static Problem notApplied(int status, String type, String detail) {
+        return Problem.of(status, type, detail).with("outcome", Problem.NOT_APPLIED);
+    }
+}
