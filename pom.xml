@@ -14,6 +14,7 @@
     <module>ring</module>
     <module>node</module>
     <module>client</module>
+    <module>spring-session</module>
     <module>operator</module>
     <module>cli</module>
     <module>e2e</module>

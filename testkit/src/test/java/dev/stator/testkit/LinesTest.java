@@ -18,7 +18,7 @@ class LinesTest {
     void linesFitOnAScreen() throws IOException {
         List<String> tooLong = new ArrayList<>();
 
-        for (String module : List.of("testkit", "ring", "node", "client", "operator", "cli", "e2e")) {
+        for (String module : List.of("testkit", "ring", "node", "client", "spring-session", "operator", "cli", "e2e")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src"))) {
                 for (Path file :
                         files.filter(path -> path.toString().endsWith(".java")).toList()) {

@@ -90,7 +90,7 @@ class LongPartsTest {
 
     private static List<Path> sources() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (String module : List.of("testkit", "ring", "node", "client", "operator", "cli", "e2e")) {
+        for (String module : List.of("testkit", "ring", "node", "client", "spring-session", "operator", "cli", "e2e")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
                 files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
             }
