@@ -13,6 +13,11 @@
   <dependencies>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-client</artifactId><scope>test</scope></dependency>
+    <!-- This only orders the build: the tests give the module's jar to applications, and do not load Spring. -->
+    <dependency>
+      <groupId>dev.stator</groupId><artifactId>stator-spring-session</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>

@@ -292,12 +292,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Ends a node with SIGKILL. It stays down until {@link #start}. */
-    void kill(int index) {
+    public void kill(int index) {
         inProcess("stop", node(index).name(), "--kill").orFail();
     }
 
     /** Starts a node that is down, and returns once it serves. */
-    void start(int index) {
+    public void start(int index) {
         Shell.Result started = inProcess("start", node(index).name());
         if (!started.err().contains("It may only need longer")) { // the command waits for a minute only
             started.orFail();

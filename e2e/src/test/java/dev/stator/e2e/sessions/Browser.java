@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +20,7 @@ final class Browser {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /** The status is 0 without an answer. */
-    record Answer(int status, String body) {
+    record Answer(int status, String body, List<String> setCookies) {
         boolean isFailure() {
             return status == 0 || status >= 500;
         }
@@ -35,9 +36,10 @@ final class Browser {
                 .until(request, answer -> !answer.isFailure());
     }
 
-    /** Returns a browser in which this user has logged in. */
+    /** Returns a browser in which this user has logged in, after a visit that may have begun a session. */
     static Browser of(String user, URI instance) {
         Browser browser = new Browser();
+        served(() -> browser.get(instance, "/me"));
         browser.logIn(user, instance);
         return browser;
     }
@@ -80,10 +82,11 @@ final class Browser {
                     request.timeout(Duration.ofSeconds(Eventually.GUARD_SECONDS))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            response.headers().allValues("Set-Cookie").forEach(this::keep);
-            return new Answer(response.statusCode(), response.body());
+            List<String> setCookies = response.headers().allValues("Set-Cookie");
+            setCookies.forEach(this::keep);
+            return new Answer(response.statusCode(), response.body(), setCookies);
         } catch (IOException e) {
-            return new Answer(0, e.toString());
+            return new Answer(0, e.toString(), List.of());
         }
     }
 

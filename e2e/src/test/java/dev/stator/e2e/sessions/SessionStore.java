@@ -21,9 +21,28 @@ record SessionStore(Cluster cluster) implements AutoCloseable {
               partitions: 64
               nodePools: [{name: std, replicas: 3}]
             """;
+    private static final String LAST_WRITE_WINS = """
+            apiVersion: stator.dev/v1alpha1
+            kind: KeyValueStore
+            metadata: {name: cart}
+            spec:
+              conflictResolution: LastWriteWins
+              replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
+              partitions: 64
+              nodePools: [{name: std, replicas: 1}]
+            """;
 
     static SessionStore up(Path directory) {
-        return new SessionStore(Cluster.up(Shell.in(directory, Path.of("..")), directory, MANIFEST));
+        return up(directory, MANIFEST);
+    }
+
+    /** Starts a store of one node that cannot keep sessions. */
+    static SessionStore withLastWriteWins(Path directory) {
+        return up(directory, LAST_WRITE_WINS);
+    }
+
+    private static SessionStore up(Path directory, String manifest) {
+        return new SessionStore(Cluster.up(Shell.in(directory, Path.of("..")), directory, manifest));
     }
 
     /** Returns the addresses of the nodes, separated by commas. */

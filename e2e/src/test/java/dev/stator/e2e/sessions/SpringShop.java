@@ -1,0 +1,118 @@
+package dev.stator.e2e.sessions;
+
+import dev.stator.e2e.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The application in {@code e2e/spring-shop}, built by Maven as a project of its own under Spring Boot's parent. */
+record SpringShop(String classPath) {
+    static final String BOOT_3 = "3.5.16";
+    static final String BOOT_4 = "4.2.0";
+
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String SOURCE = "src/main/java/shop/Shop.java";
+
+    /** No Maven repository has this version, so the application gets the jars of this build. */
+    private static final String VERSION = "0-under-test";
+
+    /** Builds the application with the dependency of docs/SESSIONS.md, and these starters of Spring Boot. */
+    static SpringShop withStator(Path directory, String boot, String... starters) throws IOException {
+        String dependency = first("<dependency>.*</dependency>", ROOT.resolve("docs/SESSIONS.md"));
+        return build(directory, boot, dependency.replace("VERSION", VERSION) + starters(starters));
+    }
+
+    static SpringShop withRedis(Path directory, String boot) throws IOException {
+        return build(
+                directory,
+                boot,
+                boot.equals(BOOT_3)
+                        ? starters("data-redis")
+                                + dependency("org.springframework.session", "spring-session-data-redis")
+                        : starters("session-data-redis"));
+    }
+
+    /** Returns the application with its sessions in this store, and with further properties. */
+    Application on(SessionStore store, String... properties) {
+        List<String> all = new ArrayList<>(List.of("stator.endpoints=" + store.endpoints(), "stator.ca=" + store.ca()));
+        all.addAll(List.of(properties));
+        return with(all);
+    }
+
+    Application on(Valkey valkey) {
+        return with(List.of("spring.data.redis.url=" + valkey.url()));
+    }
+
+    private Application with(List<String> properties) {
+        return port -> {
+            List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-XX:+UseSerialGC"));
+            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, "shop.Shop"));
+            command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port));
+            properties.forEach(property -> command.add("--" + property));
+            return new ProcessBuilder(command);
+        };
+    }
+
+    private static SpringShop build(Path directory, String boot, String store) throws IOException {
+        Path project = Files.createTempDirectory(directory, "shop");
+        Path template = ROOT.resolve("e2e/spring-shop");
+        String pom = Files.readString(template.resolve("pom.xml"));
+        Files.writeString(project.resolve("pom.xml"), pom.replace("BOOT", boot).replace("<!-- STORE -->", store));
+        Files.createDirectories(project.resolve(SOURCE).getParent());
+        Files.copy(template.resolve(SOURCE), project.resolve(SOURCE));
+
+        List<String> maven = List.of(
+                ROOT.resolve("mvnw").toString(),
+                "-q",
+                "-B",
+                "-Dmaven.repo.local.tail=" + repositoryOfThisBuild(project.resolve("repository")),
+                "-Dmdep.outputFile=libraries",
+                "compile",
+                "dependency:3.9.0:build-classpath");
+        Shell shell = new Shell(project);
+        shell.set("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        shell.run(maven, 900).orFail();
+        return new SpringShop(project.resolve("target/classes") + ":" + Files.readString(project.resolve("libraries")));
+    }
+
+    /** Lays out the POMs and jars as {@code ./mvnw install} would, and leaves the user's repository without them. */
+    private static Path repositoryOfThisBuild(Path repository) throws IOException {
+        String built = first("(?<=<revision>).*(?=</revision>)", ROOT.resolve("pom.xml"));
+        for (String module : List.of("", "ring", "client", "spring-session")) {
+            String artifact = module.isEmpty() ? "stator" : "stator-" + module;
+            Path folder = Files.createDirectories(repository.resolve("dev/stator/" + artifact + "/" + VERSION));
+            String pom = Files.readString(ROOT.resolve(module).resolve("pom.xml"));
+            Files.writeString(folder.resolve(artifact + "-" + VERSION + ".pom"), pom.replace("${revision}", VERSION));
+            if (!module.isEmpty()) {
+                Files.copy(
+                        ROOT.resolve(module + "/target/" + artifact + "-" + built + ".jar"),
+                        folder.resolve(artifact + "-" + VERSION + ".jar"));
+            }
+        }
+        return repository;
+    }
+
+    private static String starters(String... names) {
+        StringBuilder dependencies = new StringBuilder();
+        for (String name : names) {
+            dependencies.append(dependency("org.springframework.boot", "spring-boot-starter-" + name));
+        }
+        return dependencies.toString();
+    }
+
+    private static String dependency(String group, String artifact) {
+        return "<dependency><groupId>" + group + "</groupId><artifactId>" + artifact + "</artifactId></dependency>";
+    }
+
+    private static String first(String pattern, Path file) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(file))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+    }
+}
