@@ -73,7 +73,7 @@ record SpringShop(String classPath) {
                 "compile",
                 "dependency:3.9.0:build-classpath");
         Shell shell = new Shell(project);
-        shell.set("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        shell.set("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
         shell.run(maven, 900).orFail();
         return new SpringShop(project.resolve("target/classes") + ":" + Files.readString(project.resolve("libraries")));
     }
