@@ -36,7 +36,7 @@ final class Race {
     /**
      * @param races logouts that overlapped a slow request
      * @param returned sessions that were logged in again after their logout
-     * @param broken sessions whose cookie got only errors after their logout, while the bystander was served
+     * @param broken sessions whose cookie got only errors in the end, while the bystander was served
      * @param loggedOut requests that got 401 although their user had not logged out
      * @param tabPairs pairs of tabs that both set their attribute
      * @param lostAttributes such pairs of which an attribute was missing afterwards
@@ -113,7 +113,7 @@ final class Race {
     }
 
     /** Returns whether the round was a race. */
-    private boolean round(int round, Browser bystander) throws InterruptedException, ExecutionException {
+    private boolean round(int round, Browser bystander) throws Exception {
         URI one = instances.url(round);
         URI other = instances.url(round + 1);
         Browser user = Browser.of("user" + round, one);
@@ -124,8 +124,8 @@ final class Race {
         Future<Answer> slow = threads.submit(() -> tab.post(one, slow("late", round, SLOW_MILLIS)));
         Thread.sleep(new SplittableRandom(round).nextInt(SLOW_MILLIS));
         boolean wasPending = !slow.isDone();
-        Answer logout = served(() -> user.copy().post(other, "/logout"));
-        if (logout.status() >= 400) {
+        Answer logout = insist(() -> user.copy().post(other, "/logout"), bystander);
+        if (logout.status() >= 400 && !logout.isFailure()) {
             throw new AssertionError("a logout was refused: " + logout);
         }
         boolean isRace = slow.get().status() != 401 && wasPending;
@@ -133,8 +133,9 @@ final class Race {
             failedSlowRequests.incrementAndGet();
         }
 
-        List<Answer> after = List.of(ask(stolen, one, bystander), ask(tab, other, bystander));
-        if (after.stream().anyMatch(answer -> answer.status() == 200)) {
+        List<Answer> after = List.of(
+                insist(() -> stolen.get(one, "/me"), bystander), insist(() -> tab.get(other, "/me"), bystander));
+        if (!logout.isFailure() && after.stream().anyMatch(answer -> answer.status() == 200)) {
             returned.incrementAndGet();
         } else if (after.stream().anyMatch(answer -> answer.status() != 401)) {
             broken.incrementAndGet();
@@ -160,12 +161,12 @@ final class Race {
         }
     }
 
-    /** Asks for the user's name. Returns a failure only if it is repeated while the store serves another session. */
-    private static Answer ask(Browser browser, URI instance, Browser bystander) throws InterruptedException {
-        Answer answer = browser.get(instance, "/me");
+    /** Repeats a request that fails. Returns a failure only if it persists while the store serves another session. */
+    private Answer insist(Callable<Answer> request, Browser bystander) throws Exception {
+        Answer answer = request.call();
         for (int failures = 1; answer.isFailure() && failures < FAILURES_OF_A_BROKEN_SESSION; failures++) {
-            served(() -> bystander.get(instance, "/me"));
-            answer = browser.get(instance, "/me");
+            expectLogin(bystander, instances.url(failures));
+            answer = request.call();
         }
         return answer;
     }
