@@ -40,7 +40,8 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
 
     /** @param siblings an object counts with its concurrent writes, or with those of one field if they are more */
     private record Load(int siblings, long bytes, int fields, long fieldBytes) {
-        static Load of(List<Sibling> versions) {
+        /** @param expiredBy fields that have expired by then only wait for a renewal, and are no siblings */
+        static Load of(List<Sibling> versions, long expiredBy) {
             Set<WriteIdentity> plain = new HashSet<>();
             Set<WriteIdentity> ofObject = new HashSet<>();
             Map<String, Integer> byField = new HashMap<>();
@@ -50,7 +51,9 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
             long fieldBytes = 0;
             for (Sibling version : versions) {
                 if (version.role() == FieldRole.FIELD) {
-                    mostInOneField = Math.max(mostInOneField, byField.merge(version.fieldName(), 1, Integer::sum));
+                    int counted = version.expires() > expiredBy ? 1 : 0;
+                    int lasting = byField.merge(version.fieldName(), counted, Integer::sum);
+                    mostInOneField = Math.max(mostInOneField, lasting);
                     fieldBytes += version.size();
                     fields++;
                 } else if (version.isValue()) {
@@ -74,7 +77,8 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
     }
 
     /** Returns why the key does not take these versions under this context; empty if it does. */
-    Optional<WriteDecision.TooManySiblings> refusal(KeyState own, CausalContext context, List<Sibling> added) {
+    Optional<WriteDecision.TooManySiblings> refusal(
+            KeyState own, CausalContext context, List<Sibling> added, long now) {
         if (!mayRefuse(own)) {
             return Optional.empty();
         }
@@ -82,10 +86,11 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
         List<Sibling> stored = own.live().stream().map(Version::sibling).toList();
         List<Sibling> next = new ArrayList<>();
         own.live().stream().filter(old -> !replaced.contains(old)).forEach(old -> next.add(old.sibling()));
-        Load before = Load.of(stored);
-        Load left = Load.of(next);
+        long expiredBy = replacesExpired ? now : 0;
+        Load before = Load.of(stored, expiredBy);
+        Load left = Load.of(next, expiredBy);
         next.addAll(added);
-        Load after = Load.of(next);
+        Load after = Load.of(next, expiredBy);
         boolean isImported = stored.stream().anyMatch(old -> old.contentType().endsWith(IMPORT_PARAMETER));
         return refuses(before, left, after) && (!isImported || OF_IMPORTS.refuses(before, left, after))
                 ? Optional.of(new WriteDecision.TooManySiblings(before.siblings(), before.bytes()))

@@ -120,9 +120,9 @@ sealed interface WriteDecision {
         context = SiblingLimits.withSurplusTombstones(context, own);
         List<Sibling> added =
                 write.isPatch() ? FieldChange.versionsOf(write.sibling(now)) : List.of(write.sibling(now));
-        if (!write.isDelete() && limits.refusal(own, context, added).isPresent()) {
+        if (!write.isDelete() && limits.refusal(own, context, added, now).isPresent()) {
             context = asked.isEnough() ? limits.withExpired(context, own, all, now) : context;
-            Optional<TooManySiblings> refusal = limits.refusal(own, context, added);
+            Optional<TooManySiblings> refusal = limits.refusal(own, context, added, now);
             if (refusal.isPresent()) {
                 return refusal.get();
             }

@@ -176,6 +176,25 @@ class WriteDecisionTest {
     }
 
     @Test
+    void expiredFieldsThatWaitForARenewalAreNoSiblings() {
+        KeyState state = KeyState.EMPTY;
+        for (int i = 0; i < 100; i++) {
+            String partly = "{\"value\":{\"gone\":1,\"stays" + i + "\":1},\"fieldExpires\":{\"gone\":5}}";
+            state = applied(write(Spelled.WHOLE_OBJECT, partly, CausalContext.EMPTY), state)
+                    .state();
+        }
+        Sibling patch = write(Spelled.MERGE_PATCH, "{}", CausalContext.EMPTY).sibling(10);
+        state = FieldChange.merging(patch, new FieldChange.Knowledge(state, state.known(), List.of(), 10, 0))
+                .applied(ACTOR)
+                .state();
+
+        WriteDecision decision = WriteDecision.of(
+                put(0, CausalContext.EMPTY), state, true, new ReadBeforeWriteDecision(0), 2, 10, LIMITS);
+
+        assertThat(decision).isInstanceOf(WriteDecision.NewVersion.class);
+    }
+
+    @Test
     void writerThatPassesOnItsContextLeavesAThousandFieldTombstonesAtMost() {
         ContextToken tokens = new ContextToken("cluster");
         KeyState state = applied(wholeObject("other", 1, 1, CausalContext.EMPTY), KeyState.EMPTY)
