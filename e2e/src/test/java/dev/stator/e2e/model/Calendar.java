@@ -19,7 +19,11 @@ final class Calendar {
         FOREVER,
         HOUR,
         DAY,
-        MOMENT
+        MOMENT;
+
+        Lifetime orFinite() {
+            return this == FOREVER ? DAY : this;
+        }
     }
 
     /**
@@ -78,6 +82,11 @@ final class Calendar {
             }
         }
         return time;
+    }
+
+    /** Does the same for a time that is rounded up to a second. */
+    Instant recogniseRounded(Instant time) {
+        return recognise(time.minusMillis(999));
     }
 
     /** Begins a step, and returns whether it has waited for values to expire. */

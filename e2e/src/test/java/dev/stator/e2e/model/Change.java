@@ -2,6 +2,7 @@ package dev.stator.e2e.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.stator.e2e.model.Calendar.Lifetime;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,8 +22,19 @@ interface Change {
         return true;
     }
 
-    default boolean takesExpiry() {
-        return true;
+    /** Returns the lifetime that the request names in place of this one. */
+    default Lifetime lifetimeFor(Lifetime chosen) {
+        return chosen;
+    }
+
+    /** Returns what the context of the answer covers. */
+    default Set<Key.Version> acknowledged(Key after) {
+        return after.lastWritten();
+    }
+
+    /** Returns the expiry that the answer names if the request has one, or {@link Value#NEVER} for none. */
+    default Instant reportedExpiry(Key after) {
+        return after.lastWrittenExpires();
     }
 
     private static Set<Integer> broken(Map<Integer, Boolean> rules) {
@@ -63,15 +75,34 @@ interface Change {
         }
     }
 
-    record Patch(JsonNode patch) implements Change {
+    /** @param hasObjectScope whether it has {@code Stator-Ttl-Scope: object} */
+    record Patch(JsonNode patch, boolean hasObjectScope) implements Change {
         @Override
         public Request request(String key) {
-            return Request.of("patch", key).withBody("application/merge-patch+json", Json.text(patch));
+            Request request = Request.of("patch", key).withBody("application/merge-patch+json", Json.text(patch));
+            return hasObjectScope ? request.with("ttlScope", "object") : request;
         }
 
         @Override
         public Key applyTo(Key key, Set<Key.Version> context, Instant expires) {
-            return key.patch(patch, expires);
+            return (renews() && !expires.equals(Value.NEVER) ? key.renew(expires) : key).patch(patch, expires);
+        }
+
+        @Override
+        public Lifetime lifetimeFor(Lifetime chosen) {
+            return hasObjectScope ? chosen.orFinite() : chosen;
+        }
+
+        @Override
+        public Instant reportedExpiry(Key after) {
+            if (renews()) {
+                return after.expires();
+            }
+            return patch.valueStream().allMatch(JsonNode::isNull) ? Value.NEVER : after.lastWrittenExpires();
+        }
+
+        private boolean renews() {
+            return hasObjectScope || patch.isEmpty();
         }
 
         @Override
@@ -133,8 +164,45 @@ interface Change {
         }
 
         @Override
-        public boolean takesExpiry() {
+        public Lifetime lifetimeFor(Lifetime chosen) {
+            return Lifetime.FOREVER;
+        }
+    }
+
+    record Touch() implements Change {
+        @Override
+        public Request request(String key) {
+            return Request.of("touch", key);
+        }
+
+        @Override
+        public Key applyTo(Key key, Set<Key.Version> context, Instant expires) {
+            return key.renew(expires);
+        }
+
+        @Override
+        public Set<Integer> refusals(Key key, Set<Key.Version> context) {
+            return broken(Map.of(404, !key.exists()));
+        }
+
+        @Override
+        public boolean takesContext() {
             return false;
+        }
+
+        @Override
+        public Lifetime lifetimeFor(Lifetime chosen) {
+            return chosen.orFinite();
+        }
+
+        @Override
+        public Set<Key.Version> acknowledged(Key after) {
+            return Set.of();
+        }
+
+        @Override
+        public Instant reportedExpiry(Key after) {
+            return after.expires();
         }
     }
 }

@@ -45,7 +45,7 @@ final class Changes {
 
     /** The ways to write an object. */
     private static final Arbitrary<Function<JsonNode, Change>> WAYS = Arbitraries.of(
-            Change.Patch::new,
+            object -> new Change.Patch(object, false),
             object -> new Change.WholeObject(object, Map.of()),
             object -> new Change.Put("application/json", Json.text(object)));
 
@@ -55,8 +55,15 @@ final class Changes {
     static final Arbitrary<Choice> PUTS =
             Arbitraries.of("milk", "tea", "").map(text -> always(new Change.Put("text/plain", text)));
     static final Arbitrary<Choice> DELETES = just(always(new Change.Delete()));
-    static final Arbitrary<Choice> PATCHES = objectsOf(frequencyOf(Tuple.of(3, VALUES), Tuple.of(1, REMOVALS)))
-            .map(patch -> always(new Change.Patch(patch)));
+    static final Arbitrary<Choice> TOUCHES = just(always(new Change.Touch()));
+    static final Arbitrary<Choice> PATCHES = patches(false);
+    static final Arbitrary<Choice> RENEWING_PATCHES = patches(true);
+
+    /** What their TTL applies to depends on the object. */
+    static final Arbitrary<Choice> PATCHES_THAT_SET_NOTHING = combine(
+                    maps(NAMES, just(Json.parse("null"))).ofMaxSize(3), Arbitraries.of(false, true))
+            .as((removals, hasObjectScope) -> always(new Change.Patch(Json.object(removals), hasObjectScope)));
+
     static final Arbitrary<Choice> WHOLE_OBJECTS =
             combine(objectsOf(VALUES), FIELD_LIFETIMES).as(Changes::wholeObject);
 
@@ -74,6 +81,11 @@ final class Changes {
     }
 
     private Changes() {}
+
+    private static Arbitrary<Choice> patches(boolean hasObjectScope) {
+        return objectsOf(frequencyOf(Tuple.of(3, VALUES), Tuple.of(1, REMOVALS)))
+                .map(patch -> always(new Change.Patch(patch, hasObjectScope)));
+    }
 
     private static Arbitrary<JsonNode> objectsOf(Arbitrary<JsonNode> values) {
         return frequencyOf(

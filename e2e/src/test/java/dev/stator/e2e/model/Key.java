@@ -28,6 +28,13 @@ record Key(List<Version> versions, int writes) {
         int write();
 
         Instant expires();
+
+        Version until(Instant expires);
+
+        /** Returns what a context names, which is the same after a renewal. */
+        default Version identity() {
+            return until(Value.NEVER);
+        }
     }
 
     private record Put(int write, Value.Plain value) implements Version {
@@ -35,12 +42,27 @@ record Key(List<Version> versions, int writes) {
         public Instant expires() {
             return value.expires();
         }
+
+        @Override
+        public Version until(Instant expires) {
+            return new Put(write, new Value.Plain(value.type(), value.text(), expires));
+        }
     }
 
-    private record Field(int write, String name, JsonNode value, Instant expires) implements Version {}
+    private record Field(int write, String name, JsonNode value, Instant expires) implements Version {
+        @Override
+        public Version until(Instant time) {
+            return new Field(write, name, value, time);
+        }
+    }
 
     /** Stands for a patch or a whole object itself, so that an object without fields is {@code {}}. */
-    private record Braces(int write, Instant expires) implements Version {}
+    private record Braces(int write, Instant expires) implements Version {
+        @Override
+        public Version until(Instant time) {
+            return new Braces(write, time);
+        }
+    }
 
     /** Returns what a get shows: each plain value, and all fields as one object. */
     List<Value> values() {
@@ -79,7 +101,7 @@ record Key(List<Version> versions, int writes) {
 
     /** Returns what the context of a get covers. */
     Set<Version> everything() {
-        return Set.copyOf(versions);
+        return versions.stream().map(Version::identity).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns what the context of the last write covers. */
@@ -89,7 +111,7 @@ record Key(List<Version> versions, int writes) {
 
     /** Returns whether a put or a whole object with this context would be one sibling too many. */
     boolean isTooCrowdedFor(Set<Version> context) {
-        int left = without(context::contains).siblings();
+        int left = without(context).siblings();
         return left >= Limits.SIBLINGS && left == siblings();
     }
 
@@ -98,7 +120,7 @@ record Key(List<Version> versions, int writes) {
     }
 
     Key delete(Set<Version> context) {
-        return without(context::contains).with(List.of());
+        return without(context).with(List.of());
     }
 
     /** Writes a plain value or a whole object. */
@@ -112,7 +134,7 @@ record Key(List<Version> versions, int writes) {
         } else {
             written.add(new Put(writes + 1, (Value.Plain) value));
         }
-        return without(context::contains).with(written);
+        return without(context).with(written);
     }
 
     /** Replaces the fields that the patch names, and leaves all others as they are. */
@@ -124,9 +146,29 @@ record Key(List<Version> versions, int writes) {
                 written.add(new Field(writes + 1, name, value, expires));
             }
         });
-        boolean keepsExpiry = written.isEmpty() && expires.equals(Value.NEVER);
+        boolean keepsExpiry = written.isEmpty()
+                && (expires.equals(Value.NEVER) || !rest.fields().isEmpty());
         written.add(new Braces(writes + 1, keepsExpiry ? expiryWith(rest.fields()) : expires));
         return rest.with(written);
+    }
+
+    /** Makes no version, shortens no TTL, and gives none to a version without one. */
+    Key renew(Instant until) {
+        return new Key(
+                versions.stream()
+                        .map(version -> version.expires().isBefore(until) ? version.until(until) : version)
+                        .toList(),
+                writes);
+    }
+
+    /** Returns when the first of the siblings expires. */
+    Instant expires() {
+        return values().stream().map(Value::expires).min(naturalOrder()).orElse(Value.NEVER);
+    }
+
+    /** Returns when the last of what the last write has set expires. */
+    Instant lastWrittenExpires() {
+        return without(version -> version.write() != writes).expires();
     }
 
     /** Returns when the last of these fields expires, or when the object does if they are none. */
@@ -156,6 +198,10 @@ record Key(List<Version> versions, int writes) {
 
     private Map<String, List<Field>> byName() {
         return all(Field.class).collect(Collectors.groupingBy(Field::name));
+    }
+
+    private Key without(Set<Version> context) {
+        return without(version -> context.contains(version.identity()));
     }
 
     private Key without(Predicate<Version> isGone) {

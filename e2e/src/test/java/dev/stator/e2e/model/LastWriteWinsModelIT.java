@@ -24,4 +24,14 @@ class LastWriteWinsModelIT extends Stories {
     void everyImportAndRestoreIsAsDocumented(@ForAll("ofRequestsAndCommands") Chain<Story> story) {
         run(story);
     }
+
+    @Property(tries = 10)
+    void everyRenewalIsAsDocumented(@ForAll("ofRenewals") Chain<Story> story) {
+        run(story);
+    }
+
+    @Property(tries = 2)
+    void everyBackupAndExportHasItsRenewals(@ForAll("ofRenewalsAndCommands") Chain<Story> story) {
+        run(story);
+    }
 }

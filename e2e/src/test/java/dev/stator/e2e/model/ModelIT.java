@@ -1,6 +1,8 @@
 package dev.stator.e2e.model;
 
+import dev.stator.e2e.model.Calendar.Lifetime;
 import java.io.IOException;
+import java.util.OptionalInt;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -43,5 +45,38 @@ class ModelIT extends Stories {
     @Property(tries = 3)
     void everyKeptBackupIsAsDocumented(@ForAll("ofRetention") Chain<Story> story) {
         run(story);
+    }
+
+    @Property(tries = 25)
+    void everyRenewalIsAsDocumented(@ForAll("ofRenewals") Chain<Story> story) {
+        run(story);
+    }
+
+    @Property(tries = 2)
+    void everyBackupAndExportHasItsRenewals(@ForAll("ofRenewalsAndCommands") Chain<Story> story) {
+        run(story);
+    }
+
+    /** The object has a field without a TTL, so its own expiry does not show the renewal. */
+    @Property(tries = 1)
+    void incrementalBackupHasTheRenewalOfAValueAndOfOneField() {
+        tell(
+                new Fill("log/", 45, Lifetime.FOREVER),
+                write("cart", new Change.Patch(Json.parse("{\"tea\":1}"), false), Lifetime.HOUR),
+                write("cart", new Change.Patch(Json.parse("{\"jam\":1}"), false), Lifetime.FOREVER),
+                write("user/ada", new Change.Put("text/plain", "milk"), Lifetime.HOUR),
+                new Commands.BackUp(true, OptionalInt.empty()),
+                write("cart", new Change.Touch(), Lifetime.DAY),
+                write("user/ada", new Change.Touch(), Lifetime.DAY),
+                new Commands.BackUp(false, OptionalInt.empty()),
+                new Commands.Export(),
+                new Commands.Restore(OptionalInt.of(1), "", false),
+                new Commands.Restore(OptionalInt.of(1), "", true),
+                new Commands.Import(0, true),
+                new Commands.Drill(0));
+    }
+
+    private static Write write(String key, Change change, Lifetime lifetime) {
+        return new Write(key, (model, calendar) -> change, Write.Context.NONE, Write.Condition.NONE, lifetime, false);
     }
 }

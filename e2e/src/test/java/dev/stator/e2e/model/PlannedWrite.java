@@ -16,6 +16,7 @@ final class PlannedWrite {
     private final String key;
     private final Key before;
     private final Key after;
+    private final Instant reportedExpiry;
     private final Change change;
     private final Set<Integer> refusals = new TreeSet<>();
     private final StringBuilder text = new StringBuilder();
@@ -29,9 +30,12 @@ final class PlannedWrite {
         request = change.request(key);
         text.append(kind() + " " + key
                 + request.body().map(body -> " '" + body + "'").orElse(""));
+        if (request.options().containsKey("ttlScope")) {
+            text.append(", with Stator-Ttl-Scope: object");
+        }
 
         Set<Key.Version> covered = addContext(change.takesContext() ? write.context() : Write.Context.NONE);
-        Instant expires = addExpiry(change.takesExpiry() ? write.lifetime() : Lifetime.FOREVER);
+        Instant expires = addExpiry(change.lifetimeFor(write.lifetime()));
         if (!addCondition(write.condition())) {
             refusals.add(412);
         }
@@ -46,6 +50,7 @@ final class PlannedWrite {
         }
         refusals.addAll(change.refusals(before, covered));
         after = change.applyTo(before, covered, expires);
+        reportedExpiry = expires.equals(Value.NEVER) ? Value.NEVER : change.reportedExpiry(after);
     }
 
     String key() {
@@ -70,11 +75,20 @@ final class PlannedWrite {
         }
         story.expect("The status", answer.status(), 204);
         story.update(key, after);
-        story.keep(key, new Kept(kind() + " " + story.steps(), false, answer, after.lastWritten(), after));
+        story.keep(key, new Kept(kind() + " " + story.steps(), false, answer, change.acknowledged(after), after));
         story.expect(
                 "Stator-Siblings",
                 answer.siblings(),
                 Integer.toString(after.values().size()));
+        compareExpiry(answer);
+    }
+
+    /** No answer reports an expiry that the data does not get. The get after each write shows what the data has got. */
+    void compareExpiry(Answer answer) {
+        Instant reported = answer.expires().isEmpty()
+                ? Value.NEVER
+                : story.calendar.recogniseRounded(Instant.parse(answer.expires()));
+        story.expect("Stator-Expires", reported, reportedExpiry);
     }
 
     private String kind() {
@@ -138,7 +152,7 @@ final class PlannedWrite {
     }
 
     private boolean isUnchangedSince(Kept kept) {
-        return kept.key().versions().equals(before.versions());
+        return kept.key().everything().equals(before.everything());
     }
 
     private static List<String> textsOf(Key key) {

@@ -45,6 +45,14 @@ final class Reads {
         }
     }
 
+    record ListAll() implements Step {
+        @Override
+        public void run(Story story) {
+            story.note("list all keys with their sums");
+            compareAll(story);
+        }
+    }
+
     record AwaitExpiry() implements Step {
         @Override
         public void run(Story story) {
@@ -72,7 +80,15 @@ final class Reads {
 
     /** Compares all keys of the store with the model, and returns them. */
     static Snapshot compareAll(Story story) {
-        return compareLines(story, story.store.list("&values=true&prefix=" + Request.encoded(story.key(""))), "");
+        List<JsonNode> lines = story.store.list("&values=true&sums=true&prefix=" + Request.encoded(story.key("")));
+        Snapshot snapshot = compareLines(story, lines, "");
+        for (JsonNode line : lines) { // the sum changes when the versions or their expiries do
+            String key = line.path("key").asText();
+            List<Value> values = snapshot.entry(key).values();
+            List<Value> earlier = story.valuesBySum.computeIfAbsent(key + line.required("sum"), any -> values);
+            story.expect("The key " + key + ", whose sum is that of an earlier list", values, earlier);
+        }
+        return snapshot;
     }
 
     /** Compares the lines of a list or an export with the keys of the model that have this prefix. */

@@ -22,6 +22,7 @@ record Request(String op, String key, Optional<String> body, Map<String, String>
             "context", "Stator-Context",
             "writeId", "Stator-Write-Id",
             "ttl", "Stator-Ttl",
+            "ttlScope", "Stator-Ttl-Scope",
             "expires", "Stator-Expires",
             "ifMatch", "If-Match",
             "ifNoneMatch", "If-None-Match");
@@ -43,7 +44,7 @@ record Request(String op, String key, Optional<String> body, Map<String, String>
     HttpRequest.Builder toHttp(String node) {
         HttpRequest.Builder http = HttpRequest.newBuilder(URI.create(node + "/v1/keys?key=" + encoded(key)))
                 .method(
-                        op.toUpperCase(Locale.ROOT),
+                        op.equals("touch") ? "POST" : op.toUpperCase(Locale.ROOT),
                         body.map(HttpRequest.BodyPublishers::ofString).orElseGet(HttpRequest.BodyPublishers::noBody));
         options.forEach((option, value) -> http.header(HEADERS.getOrDefault(option, option), value));
         return http;

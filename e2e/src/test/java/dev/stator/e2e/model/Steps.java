@@ -59,6 +59,23 @@ final class Steps {
                     Changes.REWRITES, Arbitraries.of(Lifetime.FOREVER, Lifetime.HOUR, Lifetime.DAY))
             .as((change, lifetime) -> new Write("cart", change, Context.NONE, Condition.NONE, lifetime, false));
 
+    /** Most of what these write expires, and much of it soon enough for a renewal to matter. */
+    private static final Arbitrary<Write> EXPIRING_WRITES = combine(
+                    KEYS,
+                    frequencyOf(
+                            Tuple.of(6, Changes.TOUCHES),
+                            Tuple.of(4, Changes.PATCHES),
+                            Tuple.of(3, Changes.RENEWING_PATCHES),
+                            Tuple.of(3, Changes.PATCHES_THAT_SET_NOTHING),
+                            Tuple.of(2, Changes.WHOLE_OBJECTS),
+                            Tuple.of(2, Changes.PUTS),
+                            Tuple.of(2, Changes.DELETES)),
+                    Arbitraries.of(Context.class),
+                    CONDITIONS,
+                    Arbitraries.of(Lifetime.class),
+                    SELDOM)
+            .as(Write::new);
+
     private static final Arbitrary<Step> BATCHES =
             writesOf(ANY_KEY, CHANGES).list().ofMinSize(1).ofMaxSize(3).map(Batch::new);
     private static final Arbitrary<Step> WAITS = just(new Reads.AwaitExpiry());
@@ -104,6 +121,22 @@ final class Steps {
             Tuple.of(2, WRITES_OF_ONE_OBJECT),
             Tuple.of(2, BACKUPS),
             Tuple.of(3, just(new Commands.Restore(OptionalInt.of(0), "", true))));
+
+    static final Arbitrary<Step> OF_RENEWALS = frequencyOf(
+            Tuple.of(30, EXPIRING_WRITES),
+            Tuple.of(2, STALE_WRITES),
+            Tuple.of(2, EXPIRING_WRITES.list().ofMinSize(1).ofMaxSize(2).map(Batch::new)),
+            Tuple.of(2, KEYS.map(Reads.Get::new)),
+            Tuple.of(8, just(new Reads.ListAll())),
+            Tuple.of(1, WAITS));
+
+    static final Arbitrary<Step> OF_RENEWALS_AND_COMMANDS = frequencyOf(
+            Tuple.of(12, EXPIRING_WRITES),
+            Tuple.of(1, DRILLS),
+            Tuple.of(4, BACKUPS),
+            Tuple.of(2, RESTORES),
+            Tuple.of(2, just(new Commands.Export())),
+            Tuple.of(2, combine(AGES, OFTEN).as(Commands.Import::new)));
 
     static final Arbitrary<Step> OF_RETENTION = frequencyOf(
             Tuple.of(8, BACKUPS),

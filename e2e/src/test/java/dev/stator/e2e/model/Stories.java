@@ -1,8 +1,10 @@
 package dev.stator.e2e.model;
 
 import dev.stator.e2e.model.Calendar.Pace;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Provide;
@@ -63,6 +65,16 @@ abstract class Stories {
     }
 
     @Provide
+    Arbitrary<Chain<Story>> ofRenewals() {
+        return storiesOf(Steps.OF_RENEWALS, Pace.OF_REQUESTS);
+    }
+
+    @Provide
+    Arbitrary<Chain<Story>> ofRenewalsAndCommands() {
+        return storiesOf(Steps.OF_RENEWALS_AND_COMMANDS, Pace.OF_COMMANDS);
+    }
+
+    @Provide
     Arbitrary<Chain<Story>> ofRetention() {
         return storiesOf(Steps.OF_RETENTION, Pace.OF_COMMANDS);
     }
@@ -73,6 +85,15 @@ abstract class Stories {
             Statistics.label("steps").collect(story.reasonToAbandon().orElse(COMPARED));
         }
         Statistics.label("steps").coverage(all -> all.check(COMPARED).percentage(share -> share >= 10));
+    }
+
+    /** Takes steps that random stories seldom have. It begins again if the machine was too slow for one. */
+    static void tell(Step... steps) {
+        Eventually.await("a story without a slow step").pollInSameThread().until(() -> {
+            Story story = new Story(Objects.requireNonNull(store), Pace.OF_COMMANDS);
+            List.of(steps).forEach(story::take);
+            return story.reasonToAbandon().isEmpty();
+        });
     }
 
     private static Arbitrary<Chain<Story>> storiesOf(Arbitrary<Step> steps, Pace pace) {

@@ -44,6 +44,9 @@ final class Story {
     final Backups backups = new Backups();
     final List<Export> exports = new ArrayList<>();
 
+    /** What a key had when a list first showed it with a sum, by the key and that sum. */
+    final Map<String, List<Value>> valuesBySum = new HashMap<>();
+
     private final String name;
     private final Transcript transcript;
     private final Map<String, Key> keys = new TreeMap<>();

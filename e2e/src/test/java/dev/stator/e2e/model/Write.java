@@ -41,6 +41,7 @@ record Write(String suffix, Choice change, Context context, Condition condition,
             Answer again = story.store.send(plan.request());
             story.note("the same request again -> " + again.summary());
             story.expect("The status", again.status(), 204);
+            plan.compareExpiry(again);
         }
         Reads.compareKey(story, plan.key());
     }
