@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.*;
 import dev.stator.ring.Key;
 import java.nio.file.*;
+import java.time.Duration;
 import java.util.*;
 
 /** Changes a shopping cart and prints it: java Cart.java KEY [add|remove ITEM]. See docs/APPLICATIONS.md. */
@@ -19,7 +20,8 @@ public class Cart {
             if (words.length == 3) {
                 Integer quantity = words[1].equals("add") ? 1 : null;
                 String patch = new ObjectMapper().createObjectNode().put(words[2], quantity).toString();
-                WriteResult result = client.blocking().patch(key, patch); // The client retries under one write ID.
+                WriteOptions renewing = WriteOptions.PLAIN.withObjectTtl(Duration.ofDays(30)); // for all items
+                WriteResult result = client.blocking().patch(key, patch, renewing); // It retries under one write ID.
                 if (!(result instanceof WriteResult.Written)) {
                     throw new IllegalStateException("the patch is not confirmed: " + result);
                 }

@@ -55,6 +55,8 @@ func main() {
 		}
 		id := fmt.Sprintf("%x", must(io.ReadAll(io.LimitReader(rand.Reader, 16))))
 		header := http.Header{"Content-Type": {"application/merge-patch+json"}, "Stator-Write-Id": {id}}
+		header.Set("Stator-Ttl", "30d")
+		header.Set("Stator-Ttl-Scope", "object") // The TTL renews all items.
 		send("PATCH", key, header, must(json.Marshal(patch)))
 	}
 	if cart := send("GET", key, http.Header{}, nil); cart.StatusCode == 200 {

@@ -22,7 +22,10 @@ if (!key || (verb && !(item && ['add', 'remove'].includes(verb)))) {
   throw new Error('usage: cart.mjs KEY [add|remove ITEM]');
 }
 if (verb) {
-  const headers = { 'Content-Type': 'application/merge-patch+json', 'Stator-Write-Id': randomUUID() };
+  const headers = {
+    'Content-Type': 'application/merge-patch+json', 'Stator-Write-Id': randomUUID(),
+    'Stator-Ttl': '30d', 'Stator-Ttl-Scope': 'object', // The TTL renews all items.
+  };
   await send('PATCH', key, [204], { headers, body: JSON.stringify({ [item]: verb === 'add' ? 1 : null }) });
 }
 const cart = await send('GET', key, [200, 404]);

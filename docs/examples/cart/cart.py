@@ -22,7 +22,8 @@ if len(sys.argv) != 2 and (len(sys.argv) != 4 or sys.argv[2] not in ("add", "rem
 key, *change = sys.argv[1:]
 if change:
     verb, item = change
-    headers = {"Content-Type": "application/merge-patch+json", "Stator-Write-Id": str(uuid.uuid4())}
+    headers = {"Content-Type": "application/merge-patch+json", "Stator-Write-Id": str(uuid.uuid4()),
+               "Stator-Ttl": "30d", "Stator-Ttl-Scope": "object"}  # The TTL renews all items.
     send("PATCH", key, [204], headers=headers, json={item: 1 if verb == "add" else None})
 cart = send("GET", key, [200, 404])
 print(cart.text if cart.ok else "{}")

@@ -53,6 +53,7 @@ if verb == "add":
 else:
     cart = {line: "" if other == item else other for line, other in cart.items()}
 # The context names the versions that this write replaces. The write id makes its attempts one write.
-headers = {"Content-Type": "application/json", "Stator-Context": context, "Stator-Write-Id": str(uuid.uuid4())}
+headers = {"Content-Type": "application/json", "Stator-Context": context, "Stator-Write-Id": str(uuid.uuid4()),
+           "Stator-Ttl": "30d"}
 send("PUT", key, headers, json.dumps(cart))
 print(", ".join(sorted(filter(None, cart.values()))))

@@ -11,8 +11,11 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.ring.text.Times;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -82,13 +85,16 @@ abstract class ExampleCases {
 
     @ParameterizedTest
     @ValueSource(strings = {JAVA, PYTHON, GO, NODE})
-    void exampleRemovesAnItem(String example) {
+    void exampleRemovesAnItemAndRenewsTheOthers(String example) {
         String key = "carts/removed" + example.hashCode();
         patch(key, "{\"milk\":2,\"tea\":1}");
 
         Shell.Result result = run(cluster.node(0).url(), example + " " + key + " remove tea");
 
         assertThat(result.orFail().out()).isEqualTo("{\"milk\":2}\n");
+        ReadResult.Found cart = (ReadResult.Found) client.get(Key.of(key)).join();
+        assertThat(cart.expires().flatMap(Times::parse).orElseThrow())
+                .isAfter(Instant.now().plus(Duration.ofDays(29)));
     }
 
     @ParameterizedTest
@@ -157,7 +163,8 @@ abstract class ExampleCases {
     }
 
     private void patch(String key, String json) {
-        assertThat(client.patch(Key.of(key), json).join()).isInstanceOf(WriteResult.Written.class);
+        WriteOptions options = WriteOptions.PLAIN.withTtl(Duration.ofHours(1));
+        assertThat(client.patch(Key.of(key), json, options).join()).isInstanceOf(WriteResult.Written.class);
     }
 
     private void putSiblings(String key, String... carts) {
