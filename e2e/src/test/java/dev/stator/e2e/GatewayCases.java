@@ -10,6 +10,7 @@ import dev.stator.client.ClientConfig;
 import dev.stator.client.Patience;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
+import dev.stator.client.TouchResult;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.Proc;
@@ -21,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -143,6 +146,24 @@ abstract class GatewayCases {
     }
 
     @Test
+    void writeTokenRenewsKeysSinglyAndInBatches() throws IOException {
+        Key key = Key.of("renewed");
+        Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofDays(1));
+        direct.put(key, MILK, WriteOptions.PLAIN.withTtl(Duration.ofHours(1))).join();
+
+        Shell.Result command = stator("touch", AS_WRITER + "renewed never-written --expires " + end);
+
+        assertThat(command.exit()).as(command.err()).isEqualTo(4);
+        assertThat(command.err()).isEqualTo("stator: 'never-written' has no value\n");
+        try (StatorClient client = open(writeToken)) {
+            assertThat(client.touch(key, Duration.ofHours(2)).join())
+                    .isInstanceOfSatisfying(TouchResult.Renewed.class, renewed -> assertThat(renewed.expires())
+                            .contains(end));
+            assertThat(client.touch(Key.of("never-written"), end).join()).isEqualTo(new TouchResult.NotFound());
+        }
+    }
+
+    @Test
     void readTokenGetsManyKeysAndWritesNone() throws IOException {
         Key a = Key.of("read-a");
         Key b = Key.of("read-b");
@@ -154,6 +175,11 @@ abstract class GatewayCases {
             assertThat(client.deleteAll(List.of(a, b)).join().values())
                     .hasSize(2)
                     .allSatisfy(result -> assertRefused(result, 403, "403 Forbidden"));
+            assertThat(client.touchAll(List.of(a, b), Duration.ofHours(1))
+                            .join()
+                            .values())
+                    .hasSize(2)
+                    .allMatch(result -> result instanceof TouchResult.Failed failed && failed.status() == 403);
             assertThat(client.getAll(List.of(a, b)).join().values())
                     .hasSize(2)
                     .allSatisfy(result -> assertFound(result, MILK));

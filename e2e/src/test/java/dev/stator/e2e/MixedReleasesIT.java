@@ -54,7 +54,12 @@ class MixedReleasesIT {
                 Crowd crowd = new Crowd(client, random)) {
             Cluster cluster = store.cluster();
             PlainHttp http = new PlainHttp(cluster);
+            ExpiringKeys expiring = new ExpiringKeys(client, release());
             for (int node = 0; node < NODES; node++) {
+                if (node == 1 || node == NODES - 1) {
+                    expiring.assertRefusesRenewals(cluster, 0);
+                    expiring.assertRefusesRenewals(cluster, NODES - 1);
+                }
                 if (node > 0 && !release().hasPatches()) {
                     assertRefusesPatches(http);
                 }
@@ -83,6 +88,8 @@ class MixedReleasesIT {
             assertThat(crowd.violations()).isEmpty();
             assertThat(tally.notDone()).isEmpty();
             assertTakesPatches(http);
+            expiring.renew(client);
+            expiring.awaitRenewed(client);
         }
     }
 
@@ -160,20 +167,29 @@ class MixedReleasesIT {
 
     @Test
     @Tag("long")
-    void storeGoesBackToTheReleaseAndIndexesWhatThatHasWritten() throws Exception {
+    void storeGoesBackToTheReleaseWithItsRenewalsAndIndexesWhatThatHasWritten() throws Exception {
         Shell released = Shell.in(directory, release().built());
         Shell today = Shell.in(Files.createDirectory(directory.resolve("today")));
         String data = Cluster.dataIn(directory).toString();
         Map<String, byte[]> written = new TreeMap<>();
         try (Cluster old = Cluster.up(released, directory, TWO);
-                Cluster upgraded = Cluster.in(today, data)) {
+                Cluster upgraded = Cluster.in(today, data);
+                StatorClient client = old.patientClient()) {
             putAndRead(old, written);
+            ExpiringKeys expiring = new ExpiringKeys(client, release());
             Cluster running = old;
             for (Cluster next : List.of(upgraded, upgraded, old, upgraded)) { // a start moves the log to blob files
                 running.inProcess("down").orFail();
                 next.upAgain().orFail();
                 running = next;
                 putAndRead(next, written);
+                if (next == old) {
+                    expiring.change(client, release());
+                } else {
+                    expiring.renew(client);
+                }
+                next.awaitFullReplication();
+                expiring.awaitRenewed(client);
             }
 
             assertThat(Path.of(upgraded.node(0).data(), "db")).isDirectoryContaining("glob:**.blob");
@@ -185,6 +201,12 @@ class MixedReleasesIT {
                             .out()
                             .lines())
                     .containsExactlyInAnyOrderElementsOf(written.keySet());
+
+            // A refilled disk has no trace of the downgrade, and must become equal to the one that has.
+            upgraded.stop(0);
+            upgraded.inProcess("start", upgraded.node(0).name(), "--wipe").orFail();
+            upgraded.awaitFullReplication();
+            expiring.awaitRenewed(client);
         }
     }
 
@@ -247,6 +269,7 @@ class MixedReleasesIT {
                     StatorClient inUs = us.patientClient();
                     Crowd europeans = new Crowd(inEu, "eu/", random);
                     Crowd americans = new Crowd(inUs, "us/", random)) {
+                ExpiringKeys expiring = new ExpiringKeys(inUs, release());
                 // Each store in turn misses writes: eu returns upgraded, us first as it was and then upgraded.
                 for (Cluster away : List.of(eu, us, upgradedUs)) {
                     away.inProcess("down").orFail();
@@ -262,7 +285,14 @@ class MixedReleasesIT {
                     }
                     eu.awaitLink("InStep");
                     us.awaitLink("InStep");
+                    if (away != upgradedUs) {
+                        expiring.assertRefusesRenewals(eu, 0);
+                    }
                 }
+                expiring.renew(inEu);
+                expiring.awaitRenewed(inUs);
+                expiring.renew(inUs);
+                expiring.awaitRenewed(inEu);
 
                 assertThat(europeans.violations()).isEmpty();
                 assertThat(americans.violations()).isEmpty();
