@@ -39,7 +39,8 @@ record KeyArgument(String word, Key typed, Optional<Key> decoded) {
         if (KeyNames.decoded(word).isPresent()) {
             terminal.warn(
                     "the key " + PrintableText.quoted(word)
-                            + " is taken as it is typed; only get, touch and delete decode the names that 'stator keys' prints");
+                            + " is taken as it is typed; only get, touch and delete decode the names that"
+                    + " 'stator keys' prints");
         }
         return key;
     }
