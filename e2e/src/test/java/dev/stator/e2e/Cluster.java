@@ -262,7 +262,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns a client that repeats a request until the store serves it, so that a busy machine fails none. */
-    StatorClient patientClient() {
+    public StatorClient patientClient() {
         return StatorClient.open(patient(config(nodes())));
     }
 

@@ -7,15 +7,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.client.ReadResult;
+import dev.stator.client.StatorClient;
+import dev.stator.client.WriteOptions;
 import dev.stator.e2e.sessions.Browser.Answer;
+import dev.stator.ring.Key;
 import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +146,23 @@ class SpringSessionsIT {
             assertThat(served(() -> user.get(shop(BOOT_4).url(0), "/me")).status())
                     .isEqualTo(401);
         }
+    }
+
+    @Test
+    void siblingsThatAnotherProgramHasPutAreAnError() throws Exception {
+        byte[] id = "taken".getBytes(UTF_8);
+        Key key = Key.of(BOOT_4 + ":"
+                + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(id)));
+        try (StatorClient client = store.cluster().patientClient()) {
+            var absent = (ReadResult.NotFound) client.blocking().get(key);
+            client.blocking().put(key, "{}".getBytes(UTF_8), WriteOptions.PLAIN.withContext(absent.context()));
+            client.blocking().put(key, "[]".getBytes(UTF_8), WriteOptions.PLAIN.withContext(absent.context()));
+            assertThat(client.blocking().get(key)).isInstanceOf(ReadResult.Siblings.class);
+        }
+        Browser user = new Browser();
+        user.cookies.put(COOKIE, Base64.getEncoder().encodeToString(id));
+
+        assertThat(user.get(shop(BOOT_4).url(0), "/me").status()).isEqualTo(500);
     }
 
     @Test
