@@ -37,9 +37,8 @@ record KeyArgument(String word, Key typed, Optional<Key> decoded) {
     static Key asTyped(String word, Terminal terminal) throws UsageException {
         Key key = Keys.of(word);
         if (KeyNames.decoded(word).isPresent()) {
-            terminal.warn(
-                    "the key " + PrintableText.quoted(word)
-                            + " is taken as it is typed; only get, touch and delete decode the names that"
+            terminal.warn("the key " + PrintableText.quoted(word)
+                    + " is taken as it is typed; only get, touch and delete decode the names that"
                     + " 'stator keys' prints");
         }
         return key;
