@@ -28,7 +28,7 @@ final class PatchMutants {
                     .in("version/FieldObject", "versions.size() == 1 || !isObject(first)", "versions.size() > 0"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
-                    .foundBy(119)
+                    .foundBy(263)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")

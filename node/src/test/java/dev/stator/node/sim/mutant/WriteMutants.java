@@ -79,7 +79,7 @@ final class WriteMutants {
                             "if (mayBeApplied && !(outcome instanceof WriteOutcome.Written)) {",
                             "if (mayBeApplied && outcome == null) {"),
             breaking("G7: silence of a coordinator is unknown", "silence of a coordinator reported as failed")
-                    .foundBy(10)
+                    .foundBy(11)
                     .in(
                             "coordinator/ForwardOperation",
                             "end(context.indeterminate(0));",
@@ -102,7 +102,7 @@ final class WriteMutants {
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(148)
+                    .foundBy(166)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
