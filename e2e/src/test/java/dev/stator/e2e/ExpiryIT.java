@@ -85,7 +85,7 @@ class ExpiryIT {
                 assertThat(second)
                         .as("seconds of puts without a level; the node holds %s", reading)
                         .isLessThan(SECONDS_MIN + Eventually.GUARD_SECONDS);
-                Thread.sleep((int) Math.max(0, 1_000 - (System.nanoTime() - begun) / 1_000_000));
+                Thread.sleep(Math.max(0, 1_000 - (System.nanoTime() - begun) / 1_000_000));
             }
         }
     }

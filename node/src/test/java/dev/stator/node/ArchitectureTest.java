@@ -79,7 +79,17 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry("config", Set.of("kernel", "http")),
             Map.entry(
                     "metrics",
-                    Set.of("message", "port", "view", "antientropy", "kernel", "wire", "rocks", "tls", "system")),
+                    Set.of(
+                            "message",
+                            "port",
+                            "view",
+                            "antientropy",
+                            "transfer",
+                            "kernel",
+                            "wire",
+                            "rocks",
+                            "tls",
+                            "system")),
             Map.entry(
                     "control",
                     Set.of("message", "view", "rollback", "kernel", "wire", "linkwire", "rocks", "tls", "config")));
