@@ -170,6 +170,7 @@ function isRefusal(response) {
 
 function describe(response) {
   const { error, status, json } = response;
+  if (error?.code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE') return `${error.message}: set ca to the store's ca.crt`;
   if (error) return error.message || error.code;
   if (!isProblem(response)) return `something other than a node answered, with ${status}`;
   return json.type === `${PROBLEMS}last-write-wins` ? LAST_WRITE_WINS : `${status} ${json.detail}`;

@@ -147,7 +147,9 @@ record Key(List<Version> versions, int writes) {
             }
         });
         boolean keepsExpiry = written.isEmpty()
-                && (expires.equals(Value.NEVER) || !rest.fields().isEmpty());
+                && (expires.equals(Value.NEVER)
+                        || (patch.isEmpty() && exists())
+                        || !rest.fields().isEmpty());
         written.add(new Braces(writes + 1, keepsExpiry ? expiryWith(rest.fields()) : expires));
         return rest.with(written);
     }

@@ -87,7 +87,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
             }
         });
         boolean keepsExpiry = added.isEmpty() && before.exists(); // the TTL of the patch has no field to apply to
-        long ofEmptyObject = patch.expires() == Sibling.NEVER ? before.expires() : patch.expires();
+        long ofEmptyObject = patch.expires() == Sibling.NEVER || members.isEmpty() ? before.expires() : patch.expires();
         added.add(
                 0,
                 own(

@@ -137,6 +137,7 @@ class RenewalTableTest extends BothVersions {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'a':1}    | Stator-Ttl=1m                         | false
             {'a':1}    | Stator-Ttl=1m Stator-Ttl-Scope=fields | false
+            {}         | Stator-Ttl=1m Stator-Ttl-Scope=fields | false
             {'a':1}    | Stator-Ttl=1m Stator-Ttl-Scope=Object | true
             {'a':null} | Stator-Ttl=1m                         | false
             { }        | Stator-Ttl=1m                         | true

@@ -270,6 +270,18 @@ class RenewalStoriesTest {
     }
 
     @Test
+    void emptyPatchRenewsAnEmptyObjectAsATouchDoes() {
+        written("a", patch(true, HOUR, "{}"));
+        assertThat(written("a", patch(true, MINUTE, "{}")).renewedUntil()).isEqualTo(1_000 + HOUR);
+        assertThat(written("a", patch(true, 2 * HOUR, "{}")).renewedUntil()).isEqualTo(1_000 + 2 * HOUR);
+
+        written("a", patch(false, 0, "{'tea':1}"));
+        written("a", patch(false, 0, "{'tea':null}"));
+
+        assertThat(written("a", patch(true, MINUTE, "{}")).renewedUntil()).isEqualTo(Sibling.NEVER);
+    }
+
+    @Test
     void patchesKeepAFieldWhoseRenewalOnlyOneOwnerHas() {
         written("a", patch(false, MINUTE, "{'tea':1}"));
         story.hold(Request.Write.class);

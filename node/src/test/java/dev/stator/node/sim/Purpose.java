@@ -76,7 +76,7 @@ enum Purpose {
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
     private static final double MOVED = 0.12;
-    private static final double RENEWING_FROM = 0.84;
+    private static final double RENEWING_FROM = 0.86;
     private static final double PATCHING_FROM = 0.9;
 
     static Purpose drawn(Chance chance) {

@@ -19,7 +19,8 @@ class PurposeTest {
             drawn.merge(Simulation.swarmOf(seed).purpose, 1, Integer::sum);
         }
 
-        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 52 / 100, SEEDS * 58 / 100);
+        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 50 / 100, SEEDS * 54 / 100);
+        assertThat(drawn.get(Purpose.RENEWALS)).isBetween(SEEDS * 3 / 100, SEEDS * 5 / 100);
         assertThat(drawn.get(Purpose.PATCHES)).isBetween(SEEDS * 8 / 100, SEEDS * 12 / 100);
         assertThat(drawn.get(Purpose.DELETION)).isBetween(SEEDS * 4 / 100, SEEDS * 6 / 100);
         assertThat(drawn.get(Purpose.RETRIES)).isBetween(SEEDS * 2 / 100, SEEDS * 4 / 100);

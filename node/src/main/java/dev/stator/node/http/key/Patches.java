@@ -38,7 +38,9 @@ final class Patches {
                     + " fields that it names; If-Match makes it depend on a get");
         }
         byte[] patch = PatchBody.ofMergePatch(body);
-        boolean isOnlyTtl = patch.length == "{}".length() && RequestOptions.hasExpiry(headers);
+        boolean isOnlyTtl = patch.length == "{}".length()
+                && RequestOptions.hasExpiry(headers)
+                && !headers.contains(Headers.TTL_SCOPE);
         return new Content(new Operation.MergePatch(isScopeObject || isOnlyTtl), patch);
     }
 
