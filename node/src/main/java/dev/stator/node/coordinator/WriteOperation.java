@@ -393,7 +393,8 @@ final class WriteOperation {
         if (!isTouch) {
             context.telemetry.count(Telemetry.Counter.SAME_WRITE);
         }
-        KeyState toSend = isTouch && !plan.needsValues() ? state.withoutBytes() : state;
+        boolean isLarge = state.valueSize() >= Records.LARGE_BYTES; // a small value costs less to send than to read
+        KeyState toSend = isTouch && isLarge && !plan.needsValues() ? state.withoutBytes() : state;
         made = decided(state, ack);
         if (record.keeps(state)) {
             spread(route, made).sync(records, state, toSend);

@@ -123,8 +123,8 @@ class RenewalStoriesTest {
     }
 
     @Test
-    void touchSendsNoValueToOwnersThatHaveIt() {
-        written("a", expiring("milk"));
+    void touchSendsNoLargeValueToOwnersThatHaveIt() {
+        written("a", expiring("milk".repeat(10_000)));
         List<KeyState> sent = new ArrayList<>();
         story.onTheWay(message -> {
             if (message instanceof Request.Write write) {
