@@ -50,10 +50,12 @@ final class CassandraServers implements Servers {
         if (!Files.exists(directory.resolve("client-port"))) {
             install();
         }
-        List<String> words = new ArrayList<>(List.of(
+        List<String> words = new ArrayList<>(new MemoryLimit(directory).launcher());
+        words.addAll(List.of(
                 SCRIPTS.resolve("start-nodes").toString(),
                 directory.toString(),
-                spec.javaHome().resolve("bin/java").toString()));
+                spec.javaHome().resolve("bin/java").toString(),
+                EventLogs.pauseOption(directory)));
         words.addAll(spec.javaOptions());
         commands.start(words).await();
         commands.waiting().until(spec.name() + " to start", this::obstacle);
@@ -101,6 +103,17 @@ final class CassandraServers implements Servers {
                 .map(ProcessHandle::of)
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    @Override
+    public List<Path> dataDirectories() {
+        return IntStream.rangeClosed(1, NODES).mapToObj(node -> file(node, "")).toList();
+    }
+
+    /** The log of Cassandra is not read. */
+    @Override
+    public List<Event> jobs() {
+        return List.of();
     }
 
     @Override

@@ -34,6 +34,7 @@ import picocli.CommandLine.Option;
             "",
             "A system is NAME[:KEY=VALUE,...]. It is Cassandra if its name begins with 'cassandra', else Stator.",
             "  heap=800m  java=JAVA_HOME  options='-Xmn200m -Xss1m'    for the JVMs of the nodes",
+            "  memory=1g                                               a node's limit with its page cache; needs root",
             "  checkout=DIR  durability=Fsync  conflicts=Siblings      for Stator; by default this checkout,",
             "                                                          Buffered and LastWriteWins",
             "",
@@ -43,7 +44,13 @@ import picocli.CommandLine.Option;
             "",
             "'CPU us' is the processor time of all nodes per request, and 'Ratio' divides it by the first system's.",
             "It includes 'Deferred us', which the nodes use after the last answer of a turn until they are quiet.",
+            "'Disk' is the peak size of a node's files, divided by that of its keys and values.",
+            "'Written kB' is what all nodes write to their disks for a request.",
             "'Stolen' and 'Others' are the cores that the host and other processes take during a turn.",
+            "",
+            "After the rounds at a fixed rate, a table for each turn shows when its slowest 0.1 %% of requests waited,",
+            "beside the flushes and compactions of Stator's nodes, the pauses of their JVMs, and two idle probes.",
+            "One probe reports when it wakes 10 ms late, and the other when an fsync of one page takes 10 ms.",
             "",
             "Ctrl-C stops the systems that this run has started, but not those that are loaded under --keep.",
             "Tables go to standard output, progress to standard error.",
@@ -52,6 +59,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  e2e/compare --rate 33%%",
             "  e2e/compare --system old:checkout=../old,durability=Fsync --system new:durability=Fsync",
+            "  e2e/compare --system small:memory=768m,heap=307m --workloads writes --rate 33%%",
             "  e2e/compare --dir /tmp/compare --keep --restart stator",
             "  e2e/compare --dir /tmp/compare --stop"
         })
@@ -90,6 +98,12 @@ public final class Compare implements Callable<Integer> {
 
     @Option(names = "--seconds", paramLabel = "N", description = "The length of a turn at the highest rate.")
     private int seconds = 20;
+
+    @Option(
+            names = "--overwrites",
+            paramLabel = "N",
+            description = "These turns of 'writes' last longer, until all rounds have written N values for each key.")
+    private int overwrites = 2;
 
     @Option(names = "--in-flight", paramLabel = "N", description = "The requests in flight at the highest rate.")
     private int inFlight = 64;
@@ -210,6 +224,7 @@ public final class Compare implements Callable<Integer> {
         require(dir != null || !(keeps || stops), "--keep and --stop need --dir");
         require(!stops || (dir != null && Files.isDirectory(dir)), "--dir must exist for --stop");
         require(inFlight >= 1 && inFlight <= 1024, "--in-flight must be 1 to 1024");
+        require(overwrites >= 0 && overwrites <= 1_000, "--overwrites must be 0 to 1000");
         require(rounds >= 0 && warmMinSeconds >= 0 && warmMaxSeconds >= 0, "rounds and seconds must not be negative");
         require(
                 seconds >= 1 && rateSeconds >= 1 && warmPeriodSeconds >= 1 && rateRounds >= 1,
@@ -248,10 +263,11 @@ public final class Compare implements Callable<Integer> {
         workloads.forEach(workload -> paces.put(workload, Pace.inFlight(inFlight)));
         Map<Workload, Double> highest = rounds == 0
                 ? Map.of()
-                : new Rounds(systems, rounds, Duration.ofSeconds(seconds)).run(inFlight + " requests in flight", paces);
+                : new Rounds(systems, rounds, Duration.ofSeconds(seconds), overwrites * keys)
+                        .run(inFlight + " requests in flight", paces);
         if (rate.isPresent()) {
             paces.replaceAll((workload, pace) -> rate.get().pace(highest.getOrDefault(workload, 0.0)));
-            new Rounds(systems, rateRounds, Duration.ofSeconds(rateSeconds))
+            new Rounds(systems, rateRounds, Duration.ofSeconds(rateSeconds), 0)
                     .run("Fixed rate, with latency from when a request was due", paces);
         }
     }

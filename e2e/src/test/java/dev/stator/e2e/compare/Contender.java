@@ -2,8 +2,11 @@ package dev.stator.e2e.compare;
 
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.Generator;
+import dev.stator.e2e.large.Interval;
 import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.Pace;
+import dev.stator.e2e.large.Proc;
+import dev.stator.e2e.large.ProcessUsage;
 import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.RunningCommands;
 import dev.stator.e2e.large.Waiting;
@@ -11,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +90,10 @@ final class Contender {
             Progress.say("starting %s: %s", name(), description());
             isStartedHere = true;
             Files.writeString(directory.resolve("started"), description());
+            if (spec.memoryBytes().isPresent()) {
+                new MemoryLimit(directory)
+                        .create(Servers.NODES * spec.memoryBytes().get());
+            }
             servers.start();
         } else {
             Progress.say("%s runs already", name());
@@ -122,12 +131,44 @@ final class Contender {
         Files.writeString(directory.resolve("warm"), pids.toString());
     }
 
+    /** Sends requests beside the {@link Probes}, and waits for the work that the nodes have deferred. */
+    Turn takeTurn(Workload workload, Pace pace, Duration length, long requestsMin)
+            throws IOException, InterruptedException {
+        try (Probes probes = new Probes(directory, servers.dataDirectories())) {
+            long writtenBefore = writtenBytes();
+            Turn sent = send(workload, pace, length, requestsMin);
+            Interval time = Interval.last((long) (1e6 * sent.answers().seconds()));
+            double deferredSeconds = awaitQuiet();
+            Turn.Disk disk =
+                    new Turn.Disk(probes.diskBytesMax() / (double) data.liveBytes(), writtenBytes() - writtenBefore);
+            Tail tail = new Tail(time, sent.answers().slowest(), events(probes));
+            return new Turn(sent.answers(), sent.cpu(), deferredSeconds, disk, Optional.of(tail));
+        }
+    }
+
+    private long writtenBytes() {
+        return pids.stream()
+                .flatMap(pid -> Proc.usage(pid).stream())
+                .mapToLong(ProcessUsage::writtenBytes)
+                .sum();
+    }
+
+    private List<Event> events(Probes probes) throws IOException {
+        List<Event> events = new ArrayList<>(probes.stalls());
+        events.addAll(servers.jobs());
+        for (int node = 1; node <= pids.size(); node++) {
+            events.addAll(EventLogs.pauses(node, directory, pids.get(node - 1)));
+        }
+        return events;
+    }
+
     /** Sends requests, and does not wait for work that the nodes defer. */
-    Turn send(Workload workload, Pace pace, Duration length) throws IOException, InterruptedException {
+    Turn send(Workload workload, Pace pace, Duration length, long requestsMin)
+            throws IOException, InterruptedException {
         CpuTimes before = CpuTimes.read(pids);
-        Generator.Answers answers =
-                Generator.run(new WorkloadRequests(Objects.requireNonNull(client), data, workload), pace, length);
-        Turn turn = new Turn(answers, CpuTimes.read(pids).minus(before), 0);
+        Generator.Answers answers = Generator.run(
+                new WorkloadRequests(Objects.requireNonNull(client), data, workload), pace, length, requestsMin);
+        Turn turn = new Turn(answers, CpuTimes.read(pids).minus(before), 0, Turn.Disk.UNKNOWN, Optional.empty());
         if (answers.errors() > 0) {
             Progress.say("%s had %,d errors, the last: %s", name(), answers.errors(), answers.lastError());
         }
@@ -168,6 +209,7 @@ final class Contender {
             Progress.say("stopping %s", name());
             RunningCommands.terminate(processes);
         }
+        new MemoryLimit(directory).delete();
     }
 
     private String note(String name) throws IOException {

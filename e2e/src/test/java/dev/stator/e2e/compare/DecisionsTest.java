@@ -78,6 +78,13 @@ class DecisionsTest {
     }
 
     @Test
+    void memoryIsALimitInBytes() {
+        assertThat(SystemSpec.parse("a:memory=768m", "1g").memoryBytes()).contains(768L << 20);
+        assertThat(SystemSpec.parse("a", "1g").memoryBytes()).isEmpty();
+        assertThatThrownBy(() -> SystemSpec.parse("a:memory=2", "1g")).hasMessageContaining("memory must be");
+    }
+
+    @Test
     void wrongSystemsAreRefused() {
         assertThatThrownBy(() -> SystemSpec.parse("../a", "1g")).hasMessageContaining("needs a name");
         assertThatThrownBy(() -> SystemSpec.parse("a:heap", "1g")).hasMessageContaining("KEY=VALUE");

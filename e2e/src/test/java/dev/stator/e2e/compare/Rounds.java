@@ -14,19 +14,25 @@ import java.util.stream.IntStream;
 /**
  * Lets the systems take turns, and prints a row of a Markdown table for each turn and for the sums. A turn ends when
  * its system is quiet again, so that deferred work counts for that system and does not slow the next one.
+ *
+ * @param writesMin how many requests each system gets at least, in all rounds of the workload that only overwrites
  */
-record Rounds(List<Contender> systems, int count, Duration length) {
+record Rounds(List<Contender> systems, int count, Duration length, long writesMin) {
     private static final String ROW =
-            "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s | %12s | %6s | %6s |%n";
+            "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s | %4s | %10s | %12s | %6s | %6s |%n";
 
     /** Returns the rate of the slowest system under each workload. */
     Map<Workload, Double> run(String title, Map<Workload, Pace> paces) throws IOException, InterruptedException {
         printHeader(title);
         Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
+        Map<String, Tail> tails = new LinkedHashMap<>();
         for (int round = 1; round <= count; round++) {
             for (Map.Entry<Workload, Pace> entry : paces.entrySet()) {
                 List<Turn> turns = takeTurns(round, entry.getKey(), entry.getValue());
                 print(Integer.toString(round), entry.getKey(), turns);
+                if (entry.getValue().perSecond() > 0) {
+                    tails.putAll(tails(round, entry.getKey(), turns));
+                }
                 sums.merge(entry.getKey(), turns, Rounds::add);
             }
         }
@@ -34,6 +40,7 @@ record Rounds(List<Contender> systems, int count, Duration length) {
             printHeader(title + ", all rounds");
             sums.forEach((workload, turns) -> print("all", workload, turns));
         }
+        tails.forEach((name, tail) -> tail.print(name));
         Map<Workload, Double> slowest = new LinkedHashMap<>();
         sums.forEach((workload, turns) -> {
             slowest.put(
@@ -49,10 +56,20 @@ record Rounds(List<Contender> systems, int count, Duration length) {
             int index = (round - 1 + place) % systems.size();
             Contender system = systems.get(index);
             Progress.say("round %d of %d: %s, %s, %s", round, count, system.name(), workload.name(), pace);
-            Turn turn = system.send(workload, pace, length);
-            turns.put(index, new Turn(turn.answers(), turn.cpu(), system.awaitQuiet()));
+            long requestsMin = workload.equals(Workload.WRITES) ? writesMin / count : 0;
+            turns.put(index, system.takeTurn(workload, pace, length, requestsMin));
         }
         return List.copyOf(turns.values());
+    }
+
+    private Map<String, Tail> tails(int round, Workload workload, List<Turn> turns) {
+        Map<String, Tail> tails = new LinkedHashMap<>();
+        for (int index = 0; index < turns.size(); index++) {
+            String title = "Round " + round + ", " + workload.name() + ", "
+                    + systems.get(index).name();
+            turns.get(index).tail().ifPresent(tail -> tails.put(title, tail));
+        }
+        return tails;
     }
 
     private static List<Turn> add(List<Turn> sums, List<Turn> turns) {
@@ -75,6 +92,8 @@ record Rounds(List<Contender> systems, int count, Duration length) {
                 "p99.9 ms",
                 "Max ms",
                 "Errors",
+                "Disk",
+                "Written kB",
                 "Generator us",
                 "Stolen",
                 "Others");
@@ -98,6 +117,8 @@ record Rounds(List<Contender> systems, int count, Duration length) {
                     figure(1, turn.latencyMillis(99.9)),
                     figure(1, turn.latencyMillis(100)),
                     turn.answers().errors(),
+                    figure(2, turn.disk().peak()),
+                    figure(1, turn.disk().writtenBytes() / 1e3 / turn.answers().served()),
                     figure(0, turn.microsEach(turn.cpu().generator())),
                     figure(2, turn.cpu().stolen() / turn.cpu().clock()),
                     figure(2, turn.cpu().others() / turn.cpu().clock()));

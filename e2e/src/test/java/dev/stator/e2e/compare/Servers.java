@@ -2,6 +2,7 @@ package dev.stator.e2e.compare;
 
 import dev.stator.e2e.large.DataSet;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The three nodes of one system in their directory. An earlier run may have started them. */
@@ -19,6 +20,12 @@ interface Servers {
 
     /** Returns all living processes, a supervisor before its nodes. */
     List<ProcessHandle> processes() throws IOException;
+
+    /** Returns the directory of each node's data, with its write-ahead log. */
+    List<Path> dataDirectories() throws IOException;
+
+    /** Returns the flushes and compactions that the nodes have logged. */
+    List<Event> jobs() throws IOException;
 
     Client connect() throws IOException;
 }

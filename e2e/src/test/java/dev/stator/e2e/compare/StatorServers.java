@@ -13,6 +13,7 @@ import dev.stator.e2e.large.RunningCommands;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -23,11 +24,13 @@ final class StatorServers implements Servers {
     private final MeasuredStore store;
 
     StatorServers(SystemSpec spec, DataSet data, RunningCommands commands, Path directory) {
-        List<String> launcher = List.of(
+        List<String> launcher = new ArrayList<>(new MemoryLimit(directory).launcher());
+        launcher.addAll(List.of(
                 "env",
                 "JAVA_HOME=" + spec.javaHome(),
-                "STATOR_NODE_JAVA_OPTS=" + String.join(" ", spec.javaOptions()),
-                spec.launcher().toString());
+                "STATOR_NODE_JAVA_OPTS=" + EventLogs.pauseOption(directory) + " "
+                        + String.join(" ", spec.javaOptions()),
+                spec.launcher().toString()));
         this.store =
                 new MeasuredStore(commands, launcher, nodes -> manifest(spec, data, nodes), directory.resolve("store"));
     }
@@ -60,6 +63,23 @@ final class StatorServers implements Servers {
     @Override
     public List<ProcessHandle> processes() throws IOException {
         return store.processes();
+    }
+
+    @Override
+    public List<Path> dataDirectories() throws IOException {
+        return store.nodes().stream()
+                .map(node -> store.directory().resolve("nodes/" + node.name() + "/data/db"))
+                .toList();
+    }
+
+    @Override
+    public List<Event> jobs() throws IOException {
+        List<Event> jobs = new ArrayList<>();
+        List<Path> databases = dataDirectories();
+        for (int node = 1; node <= databases.size(); node++) {
+            jobs.addAll(EventLogs.jobs(node, databases.get(node - 1)));
+        }
+        return jobs;
     }
 
     @Override

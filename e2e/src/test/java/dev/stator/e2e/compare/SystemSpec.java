@@ -4,14 +4,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One {@code --system}: a name, and the settings that differ from the defaults. */
 record SystemSpec(String name, Map<String, String> settings) {
-    private static final List<String> CASSANDRA_KEYS = List.of("heap", "java", "options");
+    private static final List<String> CASSANDRA_KEYS = List.of("heap", "memory", "java", "options");
     private static final List<String> STATOR_KEYS =
-            List.of("checkout", "durability", "conflicts", "heap", "java", "options");
+            List.of("checkout", "durability", "conflicts", "heap", "memory", "java", "options");
 
     SystemSpec {
         settings = Map.copyOf(settings);
@@ -28,6 +29,7 @@ record SystemSpec(String name, Map<String, String> settings) {
         require(settings.get("durability"), "Buffered|Fsync", "durability must be Buffered or Fsync");
         require(settings.get("conflicts"), "LastWriteWins|Siblings", "conflicts must be LastWriteWins or Siblings");
         require(settings.get("heap"), "[1-9][0-9]*[mg]", "heap must be a size such as 800m or 2g");
+        require(settings.get("memory"), "[1-9][0-9]{0,5}[mg]", "memory must be a size such as 800m or 2g");
     }
 
     /** Reads {@code NAME[:KEY=VALUE,...]}. A comma belongs to a value unless a word and {@code =} follow it. */
@@ -75,10 +77,17 @@ record SystemSpec(String name, Map<String, String> settings) {
         return List.of(all.strip().split("\\s+", -1));
     }
 
+    /** Returns the limit of one node's memory, with its page cache. */
+    Optional<Long> memoryBytes() {
+        return Optional.ofNullable(settings.get("memory"))
+                .map(size -> Long.parseLong(size.substring(0, size.length() - 1)) << (size.endsWith("g") ? 30 : 20));
+    }
+
     /** Returns all that a start depends on, in one line. */
     String description() {
         String what = isCassandra() ? "Cassandra" : launcher() + ", " + durability() + ", " + conflicts();
-        return what + ", " + javaHome() + ", " + String.join(" ", javaOptions());
+        String memory = settings.containsKey("memory") ? ", " + settings.get("memory") + " of memory" : "";
+        return what + memory + ", " + javaHome() + ", " + String.join(" ", javaOptions());
     }
 
     /** Refuses programs that do not exist, before any system is started. */

@@ -1,6 +1,8 @@
 package dev.stator.e2e.compare;
 
 import dev.stator.e2e.large.Generator;
+import java.util.List;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -8,8 +10,17 @@ import org.HdrHistogram.Histogram;
  *
  * @param cpu the processor time while requests were sent
  * @param deferredSeconds the nodes' processor time from the last answer until they were quiet
+ * @param tail empty for several turns, and during the warm-up
  */
-record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds) {
+record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds, Disk disk, Optional<Tail> tail) {
+    /**
+     * @param peak the largest size of a node's files, divided by that of its keys and values
+     * @param writtenBytes what all nodes have written to their disks
+     */
+    record Disk(double peak, long writtenBytes) {
+        static final Disk UNKNOWN = new Disk(0, 0);
+    }
+
     double perSecond() {
         return answers.served() / answers.seconds();
     }
@@ -36,8 +47,11 @@ record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds) {
                         answers.served() + other.answers.served(),
                         answers.errors() + other.answers.errors(),
                         latencies,
+                        List.of(),
                         (other.answers.errors() > 0 ? other.answers : answers).lastError()),
                 cpu.plus(other.cpu),
-                deferredSeconds + other.deferredSeconds);
+                deferredSeconds + other.deferredSeconds,
+                new Disk(Math.max(disk.peak(), other.disk.peak()), disk.writtenBytes() + other.disk.writtenBytes()),
+                Optional.empty());
     }
 }

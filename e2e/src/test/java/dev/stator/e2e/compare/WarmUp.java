@@ -49,7 +49,7 @@ record WarmUp(List<Workload> workloads, Duration period, Duration min, Duration 
     double runPeriod(Contender system) throws IOException, InterruptedException {
         List<Turn> turns = new ArrayList<>();
         for (Workload workload : workloads) {
-            turns.add(system.send(workload, PACE, period.dividedBy(workloads.size())));
+            turns.add(system.send(workload, PACE, period.dividedBy(workloads.size()), 0));
         }
         double cost = turns.stream().mapToDouble(Turn::cpuMicros).average().orElseThrow();
         Turn all = turns.stream().reduce(Turn::plus).orElseThrow();

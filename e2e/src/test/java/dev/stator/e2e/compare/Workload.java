@@ -17,10 +17,9 @@ record Workload(String name, double readShare, Write write) {
         REWRITE
     }
 
+    static final Workload WRITES = new Workload("writes", 0, Write.OVERWRITE);
     static final List<Workload> ON_VALUES = List.of(
-            new Workload("writes", 0, Write.OVERWRITE),
-            new Workload("half-reads", 0.5, Write.OVERWRITE),
-            new Workload("95-reads", 0.95, Write.OVERWRITE));
+            WRITES, new Workload("half-reads", 0.5, Write.OVERWRITE), new Workload("95-reads", 0.95, Write.OVERWRITE));
     static final List<Workload> ON_OBJECTS =
             List.of(new Workload("patches", 0, Write.PATCH), new Workload("updates", 0, Write.UPDATE));
     static final List<Workload> ON_EXPIRING =

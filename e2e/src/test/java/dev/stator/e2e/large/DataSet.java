@@ -30,6 +30,11 @@ public record DataSet(long keys, int valueBytes, int partitions) {
         return keys + "x" + valueBytes + "-p" + partitions;
     }
 
+    /** Returns the size of all keys and values. */
+    public long liveBytes() {
+        return keys * (keyName(0).length() + valueBytes);
+    }
+
     public Key key(long number) {
         return Key.of(keyName(number));
     }

@@ -1,6 +1,7 @@
 package dev.stator.e2e.large;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -23,14 +24,25 @@ public final class Generator {
         CompletionStage<?> send(SplittableRandom random);
     }
 
-    /** The latencies include those of failed requests, and the errors include requests that were due and not sent. */
-    public record Answers(double seconds, long served, long errors, Histogram latencyMicros, String lastError) {}
+    /**
+     * The latencies include those of failed requests, and the errors include requests that were due and not sent.
+     *
+     * @param slowest the slowest thousandth of the requests
+     */
+    public record Answers(
+            double seconds,
+            long served,
+            long errors,
+            Histogram latencyMicros,
+            List<Interval> slowest,
+            String lastError) {}
 
     private final Requests requests;
     private final Pace pace;
     private final Semaphore free;
     private final SplittableRandom random = new SplittableRandom();
     private final Recorder latencyMicros = new Recorder(LATENCY_MICROS_MAX, 3);
+    private final SlowestRequests slowest = new SlowestRequests();
     private final AtomicLong failed = new AtomicLong();
     private volatile String lastError = "requests were overdue and were not sent";
 
@@ -40,12 +52,17 @@ public final class Generator {
         this.free = new Semaphore(pace.inFlightMax());
     }
 
-    /** Runs one turn, and returns when all requests are answered. The client's timeout bounds each request. */
-    public static Answers run(Requests requests, Pace pace, Duration length) throws InterruptedException {
+    /**
+     * Runs one turn, and returns when all requests are answered. The client's timeout bounds each request.
+     *
+     * @param requestsMin the turn goes on beyond its length until it has sent so many
+     */
+    public static Answers run(Requests requests, Pace pace, Duration length, long requestsMin)
+            throws InterruptedException {
         Generator generator = new Generator(requests, pace);
         long turnNanos = length.toNanos();
         long begun = System.nanoTime();
-        long sent = generator.send(begun, turnNanos);
+        long sent = generator.send(begun, turnNanos, requestsMin);
         generator.free.acquire(pace.inFlightMax());
         long failed = generator.takeFailed();
         return new Answers(
@@ -53,13 +70,14 @@ public final class Generator {
                 sent - failed,
                 failed + pace.unsent(sent, turnNanos),
                 generator.takeLatencyMicros(),
+                generator.slowest.slowest(sent / 1_000),
                 generator.lastError);
     }
 
     /** Sends requests until the calling thread is interrupted. */
     void runUntilInterrupted() {
         try {
-            send(System.nanoTime(), Long.MAX_VALUE - OVERTIME_NANOS);
+            send(System.nanoTime(), Long.MAX_VALUE - OVERTIME_NANOS, 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -76,12 +94,12 @@ public final class Generator {
     }
 
     /** Returns how many requests were sent. */
-    private long send(long begun, long turnNanos) throws InterruptedException {
+    private long send(long begun, long turnNanos, long requestsMin) throws InterruptedException {
         for (long sent = 0; ; sent++) {
             free.acquire();
             long now = System.nanoTime() - begun;
             long due = pace.dueNanos(sent, now);
-            if (due >= turnNanos || now >= turnNanos + OVERTIME_NANOS) {
+            if (sent >= requestsMin && (due >= turnNanos || now >= turnNanos + OVERTIME_NANOS)) {
                 free.release();
                 return sent;
             }
@@ -101,7 +119,9 @@ public final class Generator {
 
     private void sendOne(long due) {
         var unused = requests.send(random).whenComplete((result, failure) -> {
-            latencyMicros.recordValue(Math.min(LATENCY_MICROS_MAX, (System.nanoTime() - due) / 1_000));
+            long micros = Math.min(LATENCY_MICROS_MAX, (System.nanoTime() - due) / 1_000);
+            latencyMicros.recordValue(micros);
+            slowest.ended(micros);
             if (failure != null) {
                 lastError = String.valueOf(failure.getMessage());
                 failed.incrementAndGet();

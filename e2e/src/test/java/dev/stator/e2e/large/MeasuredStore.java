@@ -44,7 +44,7 @@ public final class MeasuredStore {
         this.directory = directory;
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
