@@ -255,6 +255,7 @@ final class Node {
 
     private RocksOptions rocksOptions() {
         return RocksOptions.of(
+                config.name(),
                 config.resources().blockCacheBytes(),
                 config.resources().writeBufferBytes(),
                 Runtime.getRuntime().availableProcessors(),

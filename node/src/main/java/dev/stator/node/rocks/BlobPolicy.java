@@ -1,5 +1,9 @@
 package dev.stator.node.rocks;
 
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.LongSupplier;
+
 /**
  * Decides which records go to blob files, and when their garbage is collected ({@link BlobFiles}).
  *
@@ -22,23 +26,48 @@ record BlobPolicy(
 
     private static final double GARBAGE_SHARE_MIN = 0.02;
     private static final double GARBAGE_SHARE_THOROUGH = 0.05;
-    private static final double GARBAGE_SHARE_MAX = 1.0 / 3;
+
+    /** With what arrives and what is copied during a collection, garbage takes about a third at its peak. */
+    private static final double GARBAGE_SHARE_MAX = 0.27;
+
     private static final double FULL_SHARE = 0.9;
-    private static final double OLDEST_SHARE_MAX = 0.25;
+    private static final double OLDEST_SHARE_MAX = 0.5;
+    private static final int COLLECTED_BYTES_PER_TABLE_BYTE = 32;
+    private static final int SHRUNK_TABLES = 32;
+    private static final double FITTING_SHARE_MIN = 0.25;
     private static final long FILES_ALWAYS_ALLOWED = 1024;
     private static final long SHRINKAGE_MAX = 16;
     private static final long SHRUNK_TABLE_BYTES_MIN = 1 << 20;
+    private static final long SHRUNK_BUFFER_BYTES_MIN = 32 << 20;
+    private static final int BUFFERS_PER_DATABASE = 32;
+
+    Sizes sizes() {
+        return new Sizes(options, blobBytesMin(), writeBufferBytes(), shrinkage(), bytesPerTable());
+    }
 
     /**
      * The size from which a record goes to a blob file. A database that fits into the block cache keeps small records
      * there. In a larger one the size grows with the data, so that scans stay fast where they take long.
      */
     long blobBytesMin() {
-        long live = tableBytes + blobBytes - garbageBytes;
+        long live = liveBytes();
         if (live <= options.blockCacheBytes()) {
             return LARGE_BYTES;
         }
         return Math.max(SMALL_BYTES, Math.min(Long.highestOneBit(live / SMALL_BLOBS_MAX), LARGE_BYTES));
+    }
+
+    /**
+     * The size of a flush. Where blobs hold the data, a large flush saves little compaction. It only takes space for
+     * its log and for garbage that is not known yet, so it is a small part of the data then.
+     */
+    private long writeBufferBytes() {
+        long part = Math.max(SHRUNK_BUFFER_BYTES_MIN, Long.highestOneBit(liveBytes() / BUFFERS_PER_DATABASE));
+        return shrinkage() == 1 ? options.writeBufferBytes() : Math.min(options.writeBufferBytes(), part);
+    }
+
+    private long liveBytes() {
+        return tableBytes + blobBytes - garbageBytes;
     }
 
     /**
@@ -51,30 +80,67 @@ record BlobPolicy(
         return Long.highestOneBit(Math.max(1, Math.min(most, 1 + blobBytes / Math.max(1, tableBytes))));
     }
 
+    /** The size of one table. A step of a collection copies the blobs of whole tables, so there are not too few. */
+    private long bytesPerTable() {
+        long shrunk = options.tableBytes() / shrinkage();
+        long part = Math.max(SHRUNK_TABLE_BYTES_MIN, Long.highestOneBit(tableBytes / SHRUNK_TABLES));
+        return shrinkage() == 1 ? shrunk : Math.min(shrunk, part);
+    }
+
+    /** The limit of the tables that one step of a collection reads. */
+    long stepBytesMax() {
+        return options.compactionBytesMax() / shrinkage();
+    }
+
     /**
      * Whether to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage, 4
      * times with a tenth, and 9 times with a twentieth. So garbage may stay while the disk has room.
      *
+     * <p>RocksDB counts a blob as garbage only when the key that overwrites it has reached its level. So each key in
+     * the upper levels counts as an overwrite here, up to as much garbage as is known. A store that only grows has
+     * none, and collects nothing.
+     *
      * @param isThorough whether much was deleted at once, so that one collection frees it for good
+     * @param upperTableBytes the size of the tables above the last level; it takes a list of all tables
      */
-    boolean isCollectionDue(boolean isThorough) {
+    boolean isCollectionDue(boolean isThorough, LongSupplier upperTableBytes) {
         double most = isThorough ? GARBAGE_SHARE_THOROUGH : GARBAGE_SHARE_MAX;
-        double allowed = Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - usedShare, most));
-        return garbageBytes > allowed * (tableBytes + blobBytes) || hasTooManyFiles();
+        double allowed = Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - usedShare, most)) * (tableBytes + blobBytes);
+        if (garbageBytes > allowed / 2) {
+            double upperShare = (double) upperTableBytes.getAsLong() / Math.max(1, tableBytes);
+            if (garbageBytes + upperShare * (blobBytes - garbageBytes) > allowed) {
+                return true;
+            }
+        }
+        return hasTooManyFiles();
     }
 
     /**
-     * The share of the blob files that are collected together: at least one file.
+     * The number of the newest file that a collection takes, with all older ones: at least one file.
      *
-     * <p>One compaction copies about as many bytes of blobs as it may read of tables, since writes stall behind a
-     * longer one. Larger tables need several compactions, each of which copies its part of the blobs. A collection
-     * rewrites all tables, so it then takes as many bytes of blobs as they have, and keeps up with the garbage at any
-     * size.
+     * @param bytesByNumber the size of each blob file
      */
-    double oldestShare() {
-        double bounded = (double) Math.max(options.compactionBytesMax(), tableBytes) / Math.max(1, blobBytes);
-        double share = Math.min(OLDEST_SHARE_MAX, Math.min(bounded, fittingShare()));
-        return Math.min(1, Math.max(1.5 / Math.max(1, files), share));
+    long newestCollected(NavigableMap<Long, Long> bytesByNumber) {
+        long newest = 0;
+        long left = (long) (options.stagger() * oldestShare() * blobBytes);
+        for (Map.Entry<Long, Long> file : bytesByNumber.entrySet()) {
+            left -= file.getValue();
+            if (left < 0 && newest > 0) {
+                break;
+            }
+            newest = file.getKey();
+        }
+        return newest;
+    }
+
+    /**
+     * The share of the blobs that one collection takes. It rewrites all tables, so it takes several times as many bytes
+     * of blobs as they have, and keeps up with the garbage at any size. It takes no more than that, or than one
+     * compaction may read, since a few tables cannot be divided into many steps.
+     */
+    private double oldestShare() {
+        long bytes = Math.max(options.compactionBytesMax(), COLLECTED_BYTES_PER_TABLE_BYTE * tableBytes);
+        return Math.min(OLDEST_SHARE_MAX, Math.min((double) bytes / Math.max(1, blobBytes), fittingShare()));
     }
 
     /** Collected files need free space for their live blobs, of which they take about a third. */
@@ -87,8 +153,8 @@ record BlobPolicy(
      * collection writes a file for each table, so it lowers their number only if it takes more than that.
      */
     private boolean hasTooManyFiles() {
-        double tables = (double) shrinkage() * tableBytes / options.tableBytes();
-        double needed = 2 * tables / oldestShare() + 2.0 * blobBytes / options.writeBufferBytes();
-        return files > FILES_ALWAYS_ALLOWED + needed && fittingShare() >= OLDEST_SHARE_MAX;
+        double tables = (double) tableBytes / bytesPerTable();
+        double needed = 2 * tables / oldestShare() + 2.0 * blobBytes / writeBufferBytes();
+        return files > FILES_ALWAYS_ALLOWED + needed && fittingShare() >= FITTING_SHARE_MIN;
     }
 }

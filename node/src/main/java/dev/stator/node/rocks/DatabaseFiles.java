@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.rocksdb.RocksDB;
@@ -65,17 +67,13 @@ final class DatabaseFiles {
         }
         Set<String> missing = new TreeSet<>(needed(database));
         callsToSkip = missing.size() / FILES_PER_CALL;
-        String[] names = directory.toFile().list();
-        List<String> present = names == null ? List.of() : List.of(names);
+        List<String> present = names(directory);
         present.forEach(missing::remove);
         if (!missing.isEmpty()) {
             missing.retainAll(needed(database)); // compaction may have replaced the others meanwhile
         }
-        long log = present.stream()
-                .filter(LOG.asMatchPredicate())
-                .mapToLong(name -> Long.parseLong(name.substring(0, name.indexOf('.'))))
-                .max()
-                .orElse(0);
+        NavigableMap<Long, Path> logs = logs(directory, present);
+        long log = logs.isEmpty() ? 0 : logs.lastKey();
         if (log < newestLog) {
             missing.add("the log");
         }
@@ -84,6 +82,22 @@ final class DatabaseFiles {
             throw new DataDirectoryException(
                     "files in " + directory + " were deleted while the node ran: " + String.join(", ", missing));
         }
+    }
+
+    /** Empty if the directory is gone. */
+    static List<String> names(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null ? List.of() : List.of(names);
+    }
+
+    /** The log files among these names, by their numbers. */
+    static NavigableMap<Long, Path> logs(Path directory, List<String> names) {
+        NavigableMap<Long, Path> logs = new TreeMap<>();
+        names.stream()
+                .filter(LOG.asMatchPredicate())
+                .forEach(name ->
+                        logs.put(Long.parseLong(name.substring(0, name.indexOf('.'))), directory.resolve(name)));
+        return logs;
     }
 
     private static Set<String> needed(RocksDB database) throws RocksDBException {

@@ -35,6 +35,16 @@ record Memtables(long bytes, int perFlush, int most) {
         return new Memtables(writeBufferBytes / perFlush, perFlush, perFlush * writeBuffersMax);
     }
 
+    /**
+     * Returns smaller memtables.
+     *
+     * @param share of their size, for which more of them are allowed
+     * @param stagger see {@link RocksOptions}
+     */
+    Memtables scaled(double share, double stagger) {
+        return new Memtables((long) (bytes * share * stagger), perFlush, (int) (most / share));
+    }
+
     long flushBytes() {
         return bytes * perFlush;
     }

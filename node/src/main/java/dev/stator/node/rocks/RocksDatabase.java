@@ -22,7 +22,9 @@ import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Holder;
 import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Range;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -43,6 +45,8 @@ final class RocksDatabase implements AutoCloseable {
     private final RecordScans scans;
     private final PrefixScan prefixes;
     private final DatabaseFiles files;
+    private final RecordFiles recordFiles;
+    private final RateLimiter rateLimiter;
     private final AtomicLong rangeCompactions = new AtomicLong();
     private boolean isClosed;
 
@@ -89,6 +93,7 @@ final class RocksDatabase implements AutoCloseable {
             ManifestMark manifest = own(new ManifestMark(directory.database(), directory.manifestMark()));
             manifest.requireWhole();
             Tuning tuning = own(new Tuning(options));
+            rateLimiter = tuning.rateLimiter();
             DBOptions whole = tuning.database(buffersLog).setCreateIfMissing(directory.mayCreateDatabase());
             List<ColumnFamilyDescriptor> descriptors = Stream.of(Family.values())
                     .map(family -> new ColumnFamilyDescriptor(family.title(), tuning.family(family)))
@@ -105,6 +110,7 @@ final class RocksDatabase implements AutoCloseable {
                     .setCanceled(false)); // otherwise a running compaction does not see a later change
             files = new DatabaseFiles(directory.database());
             files.requireWholeBlobFiles(database);
+            recordFiles = new RecordFiles(database, handle(Family.RECORDS), directory.database());
             directory.databaseCreated();
             manifest.update(database);
 
@@ -113,7 +119,12 @@ final class RocksDatabase implements AutoCloseable {
             index = new RecordIndex(database, handle(Family.NOTES), kept);
             scans = new RecordScans(database, families, index, partitions);
             prefixes = new PrefixScan(database, families, index, scans, partitions);
-            log = own(new RocksLog(database, families, index, mark, manifest, buffersLog, directory.acceptsLoss()));
+            LogReadAhead readAhead = own(new LogReadAhead(directory.database()));
+            log = own(new RocksLog(
+                    database, families, index, mark, manifest, readAhead, buffersLog, directory.acceptsLoss()));
+            if (buffersLog) {
+                readAhead.start();
+            }
             directory.lossAccepted();
         } catch (RocksDBException | IOException | RuntimeException e) {
             closeNatives();
@@ -156,6 +167,14 @@ final class RocksDatabase implements AutoCloseable {
         return scans;
     }
 
+    RateLimiter rateLimiter() {
+        return rateLimiter;
+    }
+
+    RecordFiles recordFiles() {
+        return recordFiles;
+    }
+
     PrefixScan prefixes() {
         return prefixes;
     }
@@ -183,9 +202,14 @@ final class RocksDatabase implements AutoCloseable {
         return rangeCompactions.get();
     }
 
-    /** Changes options of the records until the database closes. */
-    void change(MutableColumnFamilyOptions options) throws RocksDBException {
-        database.setOptions(handle(Family.RECORDS), options);
+    /** Changes options of a family until the database closes. RocksDB writes them to a file, so a full disk fails. */
+    void change(Family family, MutableColumnFamilyOptions options) throws RocksDBException {
+        database.setOptions(handle(family), options);
+    }
+
+    void limitLog(long bytes) throws RocksDBException {
+        database.setDBOptions(
+                MutableDBOptions.builder().setMaxTotalWalSize(bytes).build());
     }
 
     /** The name of the first note that begins with {@code prefix}. */

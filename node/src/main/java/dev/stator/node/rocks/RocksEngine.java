@@ -49,6 +49,7 @@ public final class RocksEngine implements AutoCloseable {
     private final IndexBuilder indexBuilder;
     private final SpaceReclaimer space;
     private final BlobFiles blobs;
+    private final BackgroundLimiter limiter;
     private final ExecutorService ringSaver;
     private final Consumer<IOException> onFatal;
     private final boolean acknowledgesAfterSync;
@@ -73,6 +74,7 @@ public final class RocksEngine implements AutoCloseable {
         this.indexBuilder = new IndexBuilder(database.index(), database.scans(), partitions());
         this.space = new SpaceReclaimer(database);
         this.blobs = new BlobFiles(database, options);
+        this.limiter = new BackgroundLimiter(database);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
     }
 
@@ -100,6 +102,7 @@ public final class RocksEngine implements AutoCloseable {
         engine.groupCommit.start();
         engine.space.start();
         engine.blobs.start();
+        engine.limiter.start();
         return engine;
     }
 
@@ -202,6 +205,7 @@ public final class RocksEngine implements AutoCloseable {
             scanPool.close();
             indexBuilder.close();
             groupCommit.close();
+            limiter.close();
             space.close();
             blobs.close();
             ringSaver.shutdown();

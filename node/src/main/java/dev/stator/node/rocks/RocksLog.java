@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -23,18 +24,23 @@ final class RocksLog implements CommitLog, AutoCloseable {
     /** The binary logarithm of more groups than any node syncs in a millisecond. */
     private static final int GROUPS_PER_MILLI_BITS = 12;
 
+    /** RocksDB writes this before each batch in a recycled log file. */
+    private static final int RECORD_HEADER_BYTES = 11;
+
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
     private final RecordIndex index;
     private final SyncedMark mark;
     private final ManifestMark manifest;
     private final boolean buffersLog;
+    private final LogReadAhead readAhead;
     private final WriteOptions writeOptions = new WriteOptions().setSync(false).setDisableWAL(false);
     private final WriteBatch batch = new WriteBatch();
     private final long atStart;
     private final long marked;
     private volatile long groups; // applied since the creation of the database; written by the commit thread
     private volatile long synced;
+    private final AtomicLong loggedBytes = new AtomicLong();
 
     /**
      * @param buffersLog whether RocksDB holds the log in the process's memory until {@link #sync}. This saves a system
@@ -47,6 +53,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
             RecordIndex index,
             SyncedMark mark,
             ManifestMark manifest,
+            LogReadAhead readAhead,
             boolean buffersLog,
             boolean acceptsLoss)
             throws RocksDBException, IOException {
@@ -55,6 +62,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
         this.index = index;
         this.mark = mark;
         this.manifest = manifest;
+        this.readAhead = readAhead;
         this.buffersLog = buffersLog;
         groups = GroupCount.read(database);
         marked = mark.read();
@@ -95,6 +103,11 @@ final class RocksLog implements CommitLog, AutoCloseable {
         return synced;
     }
 
+    /** The size of all groups since the start. Any thread. */
+    long loggedBytes() {
+        return loggedBytes.get();
+    }
+
     /** Describes missing groups that had reached the disk (PROTOCOL rule 20). */
     Optional<String> lost() {
         return atStart >= marked
@@ -123,6 +136,7 @@ final class RocksLog implements CommitLog, AutoCloseable {
             GroupCount.add(batch, next);
             database.write(writeOptions, batch);
             groups = next;
+            readAhead.logged(loggedBytes.addAndGet(batch.getDataSize() + RECORD_HEADER_BYTES));
         } catch (RocksDBException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -17,6 +17,8 @@ import java.time.Duration;
  * @param queuedReadsMax the limit of reads that wait for a thread; further reads fail with "busy" at once
  * @param groupBytesMax the limit of one commit group; a larger write forms a group of its own
  * @param bufferedSyncDelay the longest time that a write waits for its fsync with durability BUFFERED
+ * @param stagger a factor of up to 1 for the sizes of flushes and of collections. Replicas get the same writes, so with
+ *     equal sizes they would all be busy at the same moment, which no quorum can hide
  */
 public record RocksOptions(
         long blockCacheBytes,
@@ -27,11 +29,14 @@ public record RocksOptions(
         int readThreads,
         int queuedReadsMax,
         long groupBytesMax,
-        Duration bufferedSyncDelay) {
+        Duration bufferedSyncDelay,
+        double stagger) {
     private static final long MIB = 1024 * 1024;
     private static final int TABLES_PER_DISK_MIN = 256;
     private static final int TABLES_PER_DISK = 4096;
     private static final int TABLES_COMPACTED_MAX = 12;
+    private static final double STAGGER_MIN = 0.75;
+    private static final int GOLDEN_RATIO_BITS = 0x9e3779b9;
     private static final long TABLE_BYTES_MAX = 256 * MIB;
 
     public RocksOptions {
@@ -52,8 +57,11 @@ public record RocksOptions(
      * The limits for a node of this size. Small disks have small buffers and tables, since compaction needs free space
      * for several of them. Large disks have large tables, since all stay open. Read threads mostly wait for the disk,
      * which serves many reads at a time.
+     *
+     * @param node the name of the node
      */
-    public static RocksOptions of(long blockCacheBytes, long writeBufferBytes, int processors, long diskBytes) {
+    public static RocksOptions of(
+            String node, long blockCacheBytes, long writeBufferBytes, int processors, long diskBytes) {
         long most = Math.max(MIB, diskBytes / TABLES_PER_DISK_MIN);
         long least = Math.max(writeBufferBytes, 8 * MIB);
         return new RocksOptions(
@@ -65,7 +73,14 @@ public record RocksOptions(
                 Math.min(Math.max(8, 4 * processors), 64),
                 1024,
                 4 * MIB,
-                Duration.ofMillis(800));
+                Duration.ofMillis(800),
+                stagger(node));
+    }
+
+    /** The hashes of a pool's names are consecutive, and multiples of the golden ratio lie far apart. */
+    private static double stagger(String node) {
+        double place = Integer.toUnsignedLong(node.hashCode() * GOLDEN_RATIO_BITS) * 0x1p-32;
+        return STAGGER_MIN + (1 - STAGGER_MIN) * place;
     }
 
     /** The limit of the tables that one compaction reads. RocksDB does not count the blobs that it copies. */

@@ -17,6 +17,7 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
@@ -37,8 +38,11 @@ import org.rocksdb.WALRecoveryMode;
  *   <li><b>Partitioned indexes and filters</b>: a cache miss loads a part of 4 KiB and not hundreds of KiB per table,
  *       which would evict all other blocks once the database is many times larger than the cache. Tables without parts
  *       stay readable.
- *   <li><b>Recycled log files</b>: an fsync takes a third of the time when the file does not grow, since the file
- *       system need not commit its journal.
+ *   <li><b>Recycled log files where writes wait for the fsync</b>: it takes a third of the time when the file does not
+ *       grow, since the file system need not commit its journal. Such a file needs {@link LogReadAhead}.
+ *   <li><b>Only background threads free memtables and delete files</b>. By default the last reader does, which may be
+ *       a loop.
+ *   <li><b>A rate limiter for flushes and compactions</b> ({@link BackgroundRate}). It does not apply to the log.
  *   <li><b>A lock-free block cache</b>, since all loops use it.
  *   <li><b>Four column families</b> ({@link Family}) under one log: filters and scans of records contain no hints or
  *       leaves.
@@ -57,16 +61,24 @@ final class Tuning implements AutoCloseable {
     private static final long MIB = 1024 * 1024;
     private static final double DELETED_SHARE = 0.5;
 
+    /** A limited compaction works until it has filled this buffer, and then waits for the next refill of its rate. */
+    private static final long FILE_BUFFER_BYTES = 256 << 10;
+
+    private static final long REFILL_MICROS = 10_000;
+
     /** A cached blob is one record, while a cached block holds its neighbours too. So blobs need the smaller part. */
     private static final int BLOB_CACHE_DIVISOR = 4;
 
     private final Deque<AbstractNativeReference> natives = new ArrayDeque<>(); // the newest first
     private final RocksOptions options;
+    private final Sizes sizes;
     private final long blobCacheBytes;
     private final Cache blockCache;
+    private final RateLimiter rateLimiter = own(new RateLimiter(BackgroundRate.UNLIMITED, REFILL_MICROS));
 
     Tuning(RocksOptions options) {
         this.options = options;
+        this.sizes = Sizes.of(options);
         this.blobCacheBytes = options.blockCacheBytes() / BLOB_CACHE_DIVISOR;
         this.blockCache = own(new HyperClockCache(options.blockCacheBytes() - blobCacheBytes, 0, 0, false));
     }
@@ -79,13 +91,17 @@ final class Tuning implements AutoCloseable {
                 .setMaxBackgroundJobs(options.backgroundJobs())
                 .setMaxOpenFiles(-1)
                 .setBytesPerSync(MIB)
+                .setRateLimiter(rateLimiter)
+                .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
                 .setAllowConcurrentMemtableWrite(false)
                 .setEnableWriteThreadAdaptiveYield(false)
                 .setEnablePipelinedWrite(false)
                 .setManualWalFlush(buffersLog)
-                .setRecycleLogFileNum(memtables(Family.RECORDS).perFlush() + 1) // a log file for each memtable
+                .setRecycleLogFileNum(
+                        buffersLog ? sizes.memtables(Family.RECORDS).perFlush() + 1 : 0) // one for each memtable
+                .setAvoidUnnecessaryBlockingIO(true)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setMaxTotalWalSize((options.writeBuffersMax() + 1) * options.writeBufferBytes())
+                .setMaxTotalWalSize(sizes.logBytesMax())
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
@@ -93,12 +109,17 @@ final class Tuning implements AutoCloseable {
                 .setKeepLogFileNum(4);
     }
 
+    RateLimiter rateLimiter() {
+        return rateLimiter;
+    }
+
     ColumnFamilyOptions family(Family family) {
         return switch (family) {
             case RECORDS ->
                 readByKey(leveled(family, withBlobCache()))
                         .setEnableBlobFiles(true)
-                        .setMinBlobSize(BlobPolicy.LARGE_BYTES)
+                        .setMinBlobSize(sizes.blobBytesMin())
+                        .setBlobGarbageCollectionForceThreshold(1) // never
                         .setBlobFileSize(options.tableBytes())
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
             case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));
@@ -115,10 +136,6 @@ final class Tuning implements AutoCloseable {
         natives.forEach(AbstractNativeReference::close);
     }
 
-    private Memtables memtables(Family family) {
-        return Memtables.of(family, options.writeBufferBytes(), options.writeBuffersMax());
-    }
-
     /** The Java binding has no setter for this option. */
     private ColumnFamilyOptions withBlobCache() {
         Properties named = new Properties();
@@ -131,13 +148,13 @@ final class Tuning implements AutoCloseable {
         all.setTablePropertiesCollectorFactory(
                 List.of(own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                         0, 0, DELETED_SHARE)))); // without a window
-        Memtables memtables = memtables(family);
+        Memtables memtables = sizes.memtables(family);
         return own(new ColumnFamilyOptions(all))
                 .setWriteBufferSize(memtables.bytes())
                 .setMinWriteBufferNumberToMerge(memtables.perFlush())
                 .setMaxWriteBufferNumber(memtables.most())
-                .setMaxBytesForLevelBase(memtables.baseLevelBytes())
-                .setTargetFileSizeBase(options.tableBytes())
+                .setMaxBytesForLevelBase(sizes.baseLevelBytes(family))
+                .setTargetFileSizeBase(sizes.tableBytes(family))
                 .setMaxCompactionBytes(options.compactionBytesMax())
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.NO_COMPRESSION);

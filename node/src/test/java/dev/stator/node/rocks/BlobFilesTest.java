@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class BlobFilesTest extends OpenEngine {
 
     @Override
     RocksOptions options() {
-        return new RocksOptions(4 * MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO);
+        return new RocksOptions(4 * MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO, 1);
     }
 
     @Test
@@ -85,6 +86,27 @@ class BlobFilesTest extends OpenEngine {
         assertThat(blobBytes()).isLessThan(ALL_BYTES * 16 / 10);
         for (int i = 0; i < KEYS; i++) {
             assertThat(shard.read("k" + i)).isEqualTo(new Lookup.Found(record(i, VALUE_BYTES)));
+        }
+    }
+
+    @Test
+    void endlessOverwritesKeepTheFilesSmallAndEveryNewestValue() throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        int[] newest = IntStream.range(0, KEYS).toArray();
+
+        for (int number = KEYS; number < 6 * KEYS; number++) {
+            int key = random.nextInt(KEYS);
+            newest[key] = number;
+            shard.write("k" + key, record(number, VALUE_BYTES)).awaitSettled();
+            if (number % 20 == 0) {
+                TestRecords.collectBlobs(engine);
+            }
+        }
+
+        assertThat(blobBytes()).isLessThan(2 * ALL_BYTES);
+        reopen();
+        for (int key = 0; key < KEYS; key++) {
+            assertThat(shard.read("k" + key)).isEqualTo(new Lookup.Found(record(newest[key], VALUE_BYTES)));
         }
     }
 

@@ -1,8 +1,11 @@
 package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BlobPolicyTest {
     private static final long MIB = 1 << 20;
     private static final long GIB = 1 << 30;
-    private static final RocksOptions OPTIONS = RocksOptions.of(64 * MIB, 16 * MIB, 2, 1024 * GIB);
+    private static final RocksOptions OPTIONS =
+            new RocksOptions(64 * MIB, 16 * MIB, 256 * MIB, 3, 2, 8, 1024, MIB, Duration.ZERO, 1);
 
     @Test
     void smallRecordsAreBlobsOnlyBetweenACachedStoreAndALargeOne() {
@@ -22,7 +26,7 @@ class BlobPolicyTest {
 
     @Test
     void levelsShrinkWithTheShareOfTheDataThatTablesHold() {
-        RocksOptions smallDisk = RocksOptions.of(64 * MIB, 16 * MIB, 2, GIB / 2);
+        RocksOptions smallDisk = RocksOptions.of("n", 64 * MIB, 16 * MIB, 2, GIB / 2);
 
         assertThat(ofTables(0).shrinkage()).isOne();
         assertThat(new BlobPolicy(OPTIONS, 100 * GIB, 8 * GIB, 0, 0, 0).shrinkage())
@@ -34,51 +38,96 @@ class BlobPolicyTest {
 
     @Test
     void fullerDiskAllowsLessGarbage() {
-        assertThat(withGarbage(30, 0.2).isCollectionDue(false)).isFalse();
-        assertThat(withGarbage(35, 0.2).isCollectionDue(false)).isTrue();
-        assertThat(withGarbage(9, 0.8).isCollectionDue(false)).isFalse();
-        assertThat(withGarbage(11, 0.8).isCollectionDue(false)).isTrue();
-        assertThat(withGarbage(1, 0.99).isCollectionDue(false)).isFalse();
-        assertThat(withGarbage(3, 0.99).isCollectionDue(false)).isTrue();
+        assertThat(withGarbage(25, 0.2).isCollectionDue(false, () -> 0)).isFalse();
+        assertThat(withGarbage(30, 0.2).isCollectionDue(false, () -> 0)).isTrue();
+        assertThat(withGarbage(9, 0.8).isCollectionDue(false, () -> 0)).isFalse();
+        assertThat(withGarbage(11, 0.8).isCollectionDue(false, () -> 0)).isTrue();
+        assertThat(withGarbage(1, 0.99).isCollectionDue(false, () -> 0)).isFalse();
+        assertThat(withGarbage(3, 0.99).isCollectionDue(false, () -> 0)).isTrue();
     }
 
     @Test
     void thoroughCollectionLeavesLittleGarbageOnAnyDisk() {
-        assertThat(withGarbage(6, 0.2).isCollectionDue(true)).isTrue();
+        assertThat(withGarbage(6, 0.2).isCollectionDue(true, () -> 0)).isTrue();
+    }
+
+    @Test
+    void overwritesInUpperLevelsCountBeforeRocksDbKnowsTheirGarbage() {
+        BlobPolicy policy = new BlobPolicy(OPTIONS, GIB, 100 * GIB, 20 * GIB, 1_000, 0.2);
+
+        assertThat(policy.isCollectionDue(false, () -> GIB / 20)).isFalse();
+        assertThat(policy.isCollectionDue(false, () -> GIB / 10)).isTrue();
+    }
+
+    @Test
+    void storeThatOnlyGrowsCollectsNothingEvenOnAFullDisk() {
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 1_000, 0.99).isCollectionDue(false, () -> GIB))
+                .isFalse();
     }
 
     @Test
     void collectionTakesAThirdOfTheFreeSpaceAndAtLeastOneFile() {
-        assertThat(new BlobPolicy(OPTIONS, 0, 10 * GIB, GIB, 1_000, 0.85).oldestShare())
-                .isBetween(0.049, 0.051);
-        assertThat((int) (withGarbage(10, 1).oldestShare() * 1_000)).isOne();
+        NavigableMap<Long, Long> files = equalFiles(1_000, 2 * GIB);
+
+        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, 0.85).newestCollected(files))
+                .isBetween(49L, 50L);
+        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, 1).newestCollected(files))
+                .isOne();
+    }
+
+    @Test
+    void collectionCountsTheBytesOfFilesAndNotTheirNumber() {
+        NavigableMap<Long, Long> files = new TreeMap<>(Map.of(3L, MIB, 5L, MIB, 8L, 40 * MIB, 9L, 58 * MIB));
+
+        assertThat(new BlobPolicy(OPTIONS, MIB, 100 * MIB, 0, 4, 0).newestCollected(files))
+                .isEqualTo(5);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 100", "1, 4000", "30, 300", "100, 2000"})
-    void compactionCopiesAsManyBytesOfBlobsAsItMayReadOfTables(long tableGibibytes, long blobGibibytes) {
+    void stepOfACollectionCopiesAFewGibibytesAtAnySize(long tableGibibytes, long blobGibibytes) {
         long tables = tableGibibytes * GIB;
         long blobs = blobGibibytes * GIB;
-        BlobPolicy policy = new BlobPolicy(OPTIONS, tables, blobs, blobs / 2, blobs / (16 * MIB), 0.3);
+        BlobPolicy policy = new BlobPolicy(OPTIONS, tables, blobs, blobs / 2, 1_000, 0.3);
 
-        double compactions = Math.max(1, (double) tables / OPTIONS.compactionBytesMax());
+        long collected = blobs / 1_000 * policy.newestCollected(equalFiles(1_000, blobs));
 
-        assertThat(policy.oldestShare() * (double) blobs / compactions)
-                .isCloseTo((double) OPTIONS.compactionBytesMax(), withinPercentage(1));
+        assertThat(collected).as("worth a rewrite of the tables").isGreaterThan(2 * tables);
+        assertThat((double) collected / tables * policy.stepBytesMax()).isLessThan(7.0 * GIB);
+    }
+
+    @Test
+    void flushesAreASmallPartOfTheDataWhereBlobsHoldIt() {
+        RocksOptions large = new RocksOptions(GIB, 256 * MIB, 256 * MIB, 3, 2, 1, 1, MIB, Duration.ZERO, 1);
+        Sizes inTables = new BlobPolicy(large, 2 * GIB, 0, 0, 0, 0).sizes();
+        Sizes inBlobs = new BlobPolicy(large, 64 * MIB, 2 * GIB, 0, 0, 0).sizes();
+
+        assertThat(inTables).isEqualTo(new Sizes(large, 512, 256 * MIB, 1, 256 * MIB));
+        assertThat(inBlobs.memtables(Family.RECORDS)).isEqualTo(new Memtables(8 * MIB, 8, 64));
+        assertThat(inBlobs.logBytesMax()).isEqualTo(256 * MIB);
     }
 
     @Test
     void manySmallFilesAreCollectedInALargeStoreToo() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, 0.2).isCollectionDue(false))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, 0.2).isCollectionDue(false, () -> 0))
                 .isTrue();
     }
 
     @Test
     void manySmallFilesAreCollectedWithoutGarbage() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, 0.8).isCollectionDue(false))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, 0.8).isCollectionDue(false, () -> 0))
                 .isFalse();
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, 0.8).isCollectionDue(false))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, 0.8).isCollectionDue(false, () -> 0))
                 .isTrue();
+    }
+
+    /** The files have the numbers from 1 on. */
+    private static NavigableMap<Long, Long> equalFiles(int count, long bytes) {
+        NavigableMap<Long, Long> files = new TreeMap<>();
+        for (long number = 1; number <= count; number++) {
+            files.put(number, bytes / count);
+        }
+        return files;
     }
 
     private static BlobPolicy ofTables(long bytes) {

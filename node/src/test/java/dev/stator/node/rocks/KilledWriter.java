@@ -38,7 +38,7 @@ final class KilledWriter {
 
     /** Returns options with small buffers, so that the process writes tables and recycles log files while it runs. */
     static RocksOptions options() {
-        return new RocksOptions(MIB, MIB, 8 * MIB, 3, 2, 1, 100, MIB, Duration.ZERO);
+        return new RocksOptions(MIB, MIB, 8 * MIB, 3, 2, 1, 100, MIB, Duration.ZERO, 1);
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -11,17 +12,33 @@ class RocksOptionsTest {
 
     @Test
     void tablesFollowTheDisk() {
-        assertThat(RocksOptions.of(64 * MIB, 16 * MIB, 2, GIB).tableBytes()).isEqualTo(4 * MIB);
-        assertThat(RocksOptions.of(64 * MIB, 16 * MIB, 2, 10 * GIB).tableBytes())
+        assertThat(RocksOptions.of("n", 64 * MIB, 16 * MIB, 2, GIB).tableBytes())
+                .isEqualTo(4 * MIB);
+        assertThat(RocksOptions.of("n", 64 * MIB, 16 * MIB, 2, 10 * GIB).tableBytes())
                 .isEqualTo(16 * MIB);
-        assertThat(RocksOptions.of(64 * MIB, 16 * MIB, 2, 4096 * GIB).tableBytes())
+        assertThat(RocksOptions.of("n", 64 * MIB, 16 * MIB, 2, 4096 * GIB).tableBytes())
                 .isEqualTo(256 * MIB);
     }
 
     @Test
+    void neighboursInAPoolFlushAtDifferentSizes() {
+        for (int first = 0; first < 8; first++) {
+            double[] staggers = IntStream.range(first, first + 3)
+                    .mapToDouble(ordinal -> RocksOptions.of("cart-std-" + ordinal, GIB, 16 * MIB, 2, GIB)
+                            .stagger())
+                    .sorted()
+                    .toArray();
+
+            assertThat(staggers[0]).isGreaterThanOrEqualTo(0.75);
+            assertThat(staggers[1]).isBetween(staggers[0] + 0.05, staggers[2] - 0.05);
+            assertThat(staggers[2]).isLessThan(1);
+        }
+    }
+
+    @Test
     void threadsFollowTheProcessors() {
-        RocksOptions small = RocksOptions.of(GIB, 16 * MIB, 1, GIB);
-        RocksOptions large = RocksOptions.of(GIB, 16 * MIB, 64, GIB);
+        RocksOptions small = RocksOptions.of("n", GIB, 16 * MIB, 1, GIB);
+        RocksOptions large = RocksOptions.of("n", GIB, 16 * MIB, 64, GIB);
 
         assertThat(small.backgroundJobs()).isEqualTo(2);
         assertThat(small.readThreads()).isEqualTo(8);

@@ -46,7 +46,7 @@ class SpaceReclaimerTest extends OpenEngine {
 
     @Override
     RocksOptions options() {
-        return new RocksOptions(MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO);
+        return new RocksOptions(MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO, 1);
     }
 
     @Test

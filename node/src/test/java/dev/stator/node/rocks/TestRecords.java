@@ -26,7 +26,7 @@ import java.util.Set;
 /** Creates small values for the tests of this package. */
 final class TestRecords {
     static final RocksOptions OPTIONS =
-            new RocksOptions(48 << 20, 32 << 20, 32 << 20, 3, 2, 2, 1024, 4 << 20, Duration.ofMillis(800));
+            new RocksOptions(48 << 20, 32 << 20, 32 << 20, 3, 2, 2, 1024, 4 << 20, Duration.ofMillis(800), 1);
     static final StoreSettings SETTINGS = settings(Durability.FSYNC);
 
     private static final Actor ACTOR = new Actor(7, 1);
