@@ -11,13 +11,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Pools the connections to one node. A connection carries one request at a time; requests without a connection wait in
  * a queue. The connection used last is used first, so that few connections stay busy. All methods run on one loop.
+ *
+ * <p>The pool grows by one connection every {@value #GROWTH_MILLIS} ms at most. A TLS handshake takes as long as dozens
+ * of requests. With one for each request that waits, a short delay would make more requests wait, and so grow into a
+ * stall of hundreds of milliseconds.
  */
 final class NodeConnections {
+    static final long GROWTH_MILLIS = 20;
+
     /** A request that needs a connection. One of the methods is called, once, unless {@link #forget} comes before. */
     interface Waiter {
         void ready(Connection connection);
@@ -36,6 +43,7 @@ final class NodeConnections {
     private final List<Channel> open = new ArrayList<>();
     private final List<ConnectionAttempt> connecting = new ArrayList<>();
     private @Nullable InetAddress lastAddress;
+    private boolean hasJustGrown;
     private boolean isClosed;
 
     NodeConnections(Address node, ConnectionAttempt.ConnectionSetup setup, int max) {
@@ -52,7 +60,7 @@ final class NodeConnections {
             }
         }
         line.addLast(waiter);
-        connectForLine();
+        grow();
     }
 
     /** Removes a waiter from the queue. */
@@ -102,10 +110,26 @@ final class NodeConnections {
         dismiss("the connections are closed");
     }
 
-    private void connectForLine() {
-        if (!isClosed && open.size() + connecting.size() < max && connecting.size() < line.size()) {
+    private void grow() {
+        if (!needsConnection()) {
+            return;
+        }
+        if (!hasJustGrown) {
+            hasJustGrown = true;
+            var unused = setup.loop().schedule(this::growAgain, GROWTH_MILLIS, TimeUnit.MILLISECONDS);
+            connect();
+        } else if (open.isEmpty() && connecting.isEmpty()) {
             connect();
         }
+    }
+
+    private void growAgain() {
+        hasJustGrown = false;
+        grow();
+    }
+
+    private boolean needsConnection() {
+        return !isClosed && open.size() + connecting.size() < max && connecting.size() < line.size();
     }
 
     private void connect() {
@@ -134,7 +158,9 @@ final class NodeConnections {
         var unused = channel.closeFuture().addListener(closed -> {
             open.remove(channel);
             idle.removeIf(connection -> connection.channel() == channel);
-            connectForLine(); // a node may close a connection after its answer
+            if (needsConnection()) { // a node may close a connection after its answer
+                connect();
+            }
         });
         release(new Connection(channel, channel.pipeline().context(exchange), exchange));
     }

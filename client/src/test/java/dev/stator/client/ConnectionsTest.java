@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -185,6 +187,26 @@ class ConnectionsTest {
         List<CompletableFuture<ReadResult>> reads = List.of(client.get(KEY), client.get(KEY), client.get(KEY));
 
         assertThat(reads).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
+    }
+
+    @Test
+    void burstOfRequestsOpensOneConnectionAfterAnother() throws Exception {
+        int requests = 12;
+        Semaphore arrived = new Semaphore(0);
+        FakeNode node = opened.add(FakeNode.answering(FakeNode.silent(arrived)));
+        StatorClient client = opened.client(
+                ClientConfig.of(List.of(node.address()), FakeNode.caPem()).withoutRing());
+        var first = client.get(KEY); // the first handshake of a process is slow
+        arrived.acquire();
+
+        long begun = System.nanoTime();
+        var burst = Stream.generate(() -> client.get(KEY)).limit(requests).toList();
+        arrived.acquire(requests);
+
+        assertThat(Duration.ofNanos(System.nanoTime() - begun))
+                .isGreaterThanOrEqualTo(Duration.ofMillis((requests - 1) * NodeConnections.GROWTH_MILLIS));
+        assertThat(first).isNotDone();
+        assertThat(burst).noneMatch(CompletableFuture::isDone);
     }
 
     @Test

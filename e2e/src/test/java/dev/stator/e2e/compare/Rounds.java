@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
  * @param writesMin how many requests each system gets at least, in all rounds of the workload that only overwrites
  */
 record Rounds(List<Contender> systems, int count, Duration length, long writesMin) {
-    private static final String ROW =
-            "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s | %4s | %10s | %12s | %6s | %6s |%n";
+    private static final String ROW = "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s |"
+            + " %4s | %10s | %12s | %6s | %6s |%n";
 
     /** Returns the rate of the slowest system under each workload. */
     Map<Workload, Double> run(String title, Map<Workload, Pace> paces) throws IOException, InterruptedException {
