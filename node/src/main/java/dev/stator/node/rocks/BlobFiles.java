@@ -2,7 +2,6 @@ package dev.stator.node.rocks;
 
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
@@ -20,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *       the live blobs of these files, and of no others, to a new file. So it copies each blob once.
  *   <li>The collection compacts all tables, in the steps of a {@link CollectionPlan}. A blob file is sorted by key as
  *       the tables are, so the steps read it from its beginning to its end.
- *   <li>RocksDB's own compactions run between the steps, and the {@link BackgroundRate} limits both.
+ *   <li>RocksDB begins no compaction of its own during a step. So the next step waits for them, at most as long as the
+ *       last one took. The {@link BackgroundRate} limits both kinds.
  * </ol>
  *
  * RocksDB's own trigger is not used. It copies blobs whose overwrites still lie in an upper level, and takes further
@@ -30,6 +30,7 @@ final class BlobFiles {
     private static final Logger log = LoggerFactory.getLogger(BlobFiles.class);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final double ROUNDING_MARGIN = 0.01;
 
     /** A compaction has a buffer for each file that it reads. */
     private static final long READ_AHEAD_BYTES_MAX = 256 << 10;
@@ -40,13 +41,13 @@ final class BlobFiles {
     private final RecordFiles files;
     private final RocksOptions options;
     private final Worker thread = new Worker("rocks-blobs", this::steerUntilClosed);
-    private final CountDownLatch closing = new CountDownLatch(1);
     private Sizes sizes;
-    private boolean mayCopy; // whether compactions may be collecting files
+    private double copiedShare; // of the blob files, as RocksDB knows it; NaN after a change has failed
     private long compactionsSeen;
     private long compactionsCollected;
     private boolean hasFailed;
     private volatile double usedShare;
+    private volatile boolean isClosing;
 
     BlobFiles(RocksDatabase database, RocksOptions options) {
         this.database = database;
@@ -65,27 +66,25 @@ final class BlobFiles {
     }
 
     private void steerUntilClosed() {
-        long pause;
-        do {
-            pause = steer() ? RETRY_NANOS : LOOK_NANOS;
-        } while (rest(pause));
+        while (!isClosing) {
+            rest(steer() ? RETRY_NANOS : LOOK_NANOS);
+        }
     }
 
     /** Sets the options for the files as they are now, and runs a collection if one is due; true if one has run. */
     synchronized boolean steer() {
         try {
-            stopCopying();
+            copy(0, 0); // after a collection has failed
             BlobPolicy policy = policy();
             resize(policy.sizes());
             boolean isDue = isCollectionDue(policy);
             if (isDue) {
                 collect(policy);
-                stopCopying();
             }
             hasFailed = false;
             return isDue;
         } catch (RocksDBException e) {
-            if (!hasFailed && closing.getCount() > 0) {
+            if (!hasFailed && !isClosing) {
                 log.warn("the garbage in blob files cannot be collected yet: {}", e.getMessage());
             }
             hasFailed = true;
@@ -113,51 +112,62 @@ final class BlobFiles {
 
     private void collect(BlobPolicy atBegin) throws RocksDBException {
         long newestCollected = atBegin.newestCollected(files.blobFiles());
-        boolean goesOn = copyUpTo(newestCollected);
+        copyUpTo(newestCollected);
         CollectionPlan plan = new CollectionPlan(files.tables(), atBegin.stepBytesMax());
-        while (goesOn) {
+        while (copiedShare > 0 && !isClosing) {
             Optional<CollectionPlan.Step> step = plan.next(files.tables(), (int) property("base-level"));
             if (step.isEmpty()) {
-                return;
+                break;
             }
+            long begun = System.nanoTime();
             boolean hasRun = files.compact(step.get(), sizes.recordTableBytes());
+            copyUpTo(newestCollected);
             if (hasRun) {
                 plan.ran(step.get());
+                awaitCompactions(System.nanoTime() - begun);
+            } else {
+                rest(RETRY_NANOS);
             }
-            goesOn = copyUpTo(newestCollected) && rest(hasRun ? 0 : RETRY_NANOS);
+        }
+        copy(0, 0);
+    }
+
+    private void awaitCompactions(long nanosMax) {
+        long begun = System.nanoTime();
+        while (property("num-running-compactions") > 0 && System.nanoTime() - begun < nanosMax && !isClosing) {
+            rest(RETRY_NANOS);
         }
     }
 
     /**
-     * Tells RocksDB which files are collected; false if none is left. RocksDB takes a share of the number of files and
-     * rounds it down, so the share is set anew after each step. Its fraction leaves room for the next few flushes.
+     * Tells RocksDB which files are collected. RocksDB takes a share of the number of files and rounds it down, so the
+     * share is set anew after each step.
      */
-    private boolean copyUpTo(long newestCollected) throws RocksDBException {
+    private void copyUpTo(long newestCollected) throws RocksDBException {
         NavigableMap<Long, Long> all = files.blobFiles();
         int collected = all.headMap(newestCollected, true).size();
-        if (collected > 0) {
-            mayCopy = true;
-            database.change(
-                    Family.RECORDS,
-                    MutableColumnFamilyOptions.builder()
-                            .setEnableBlobGarbageCollection(true)
-                            .setBlobGarbageCollectionAgeCutoff(Math.min(1, (collected + 0.01) / all.size()))
-                            .setBlobCompactionReadaheadSize(
-                                    Math.min(READ_AHEAD_BYTES_MAX, READ_AHEAD_BYTES_OF_ALL_FILES / collected))
-                            .build());
+        if (collected == 0) {
+            copy(0, 0);
+        } else {
+            copy(
+                    Math.min(1, (collected + ROUNDING_MARGIN) / all.size()),
+                    Math.min(READ_AHEAD_BYTES_MAX, READ_AHEAD_BYTES_OF_ALL_FILES / collected));
         }
-        return collected > 0;
     }
 
-    private void stopCopying() throws RocksDBException {
-        if (mayCopy) {
-            database.change(
-                    Family.RECORDS,
-                    MutableColumnFamilyOptions.builder()
-                            .setEnableBlobGarbageCollection(false)
-                            .build());
-            mayCopy = false;
+    private void copy(double oldestShare, long readAheadBytes) throws RocksDBException {
+        if (oldestShare == copiedShare) {
+            return;
         }
+        copiedShare = Double.NaN;
+        database.change(
+                Family.RECORDS,
+                MutableColumnFamilyOptions.builder()
+                        .setEnableBlobGarbageCollection(oldestShare > 0)
+                        .setBlobGarbageCollectionAgeCutoff(oldestShare)
+                        .setBlobCompactionReadaheadSize(readAheadBytes)
+                        .build());
+        copiedShare = oldestShare;
     }
 
     private BlobPolicy policy() {
@@ -187,19 +197,14 @@ final class BlobFiles {
         sizes = wanted;
     }
 
-    /** Returns false once the engine closes. */
-    private boolean rest(long nanos) {
-        try {
-            return !closing.await(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+    private void rest(long nanos) {
+        thread.sleepUnless(() -> isClosing, nanos);
     }
 
     /** Ends a running step. No compaction runs afterwards. */
     void close() throws InterruptedException {
-        closing.countDown();
+        isClosing = true;
+        thread.wake();
         files.abortCompactions();
         thread.join();
     }

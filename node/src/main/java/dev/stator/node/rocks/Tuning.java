@@ -66,6 +66,9 @@ final class Tuning implements AutoCloseable {
 
     private static final long REFILL_MICROS = 10_000;
 
+    /** RocksDB's default without a rate limiter. With one it would take the limiter's first rate, and delay nothing. */
+    private static final long DELAYED_BYTES_PER_SECOND = 16 * MIB;
+
     /** A cached blob is one record, while a cached block holds its neighbours too. So blobs need the smaller part. */
     private static final int BLOB_CACHE_DIVISOR = 4;
 
@@ -92,6 +95,7 @@ final class Tuning implements AutoCloseable {
                 .setMaxOpenFiles(-1)
                 .setBytesPerSync(MIB)
                 .setRateLimiter(rateLimiter)
+                .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
                 .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
                 .setAllowConcurrentMemtableWrite(false)
                 .setEnableWriteThreadAdaptiveYield(false)
@@ -119,7 +123,6 @@ final class Tuning implements AutoCloseable {
                 readByKey(leveled(family, withBlobCache()))
                         .setEnableBlobFiles(true)
                         .setMinBlobSize(sizes.blobBytesMin())
-                        .setBlobGarbageCollectionForceThreshold(1) // never
                         .setBlobFileSize(options.tableBytes())
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
             case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));

@@ -32,7 +32,7 @@ class KillTest {
             assertHasAll(path, acknowledged, "round " + round + " of -Dkill.seed=" + seed);
         }
 
-        assertThat(acknowledged).hasSize(KilledWriter.KEYS);
+        assertThat(acknowledged).hasSizeGreaterThan(KilledWriter.KEYS);
         assertThat(acks).isGreaterThan(ROUNDS);
     }
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -24,6 +24,9 @@ final class KilledWriter {
     static final int KEYS = 40;
     private static final int IN_FLIGHT = 100;
     private static final String PADDING = "x".repeat(1000);
+    private static final String BLOB_PADDING = "x".repeat((int) BlobPolicy.LARGE_BYTES);
+    private static final int WRITES_PER_BLOB = 7;
+    private static final int BLOB_KEYS = 100;
     private static final long MIB = 1 << 20;
 
     private final Records records;
@@ -53,21 +56,33 @@ final class KilledWriter {
                 writer.writeNext();
             }
         });
-        new CountDownLatch(1).await(); // waits for the kill
+        while (true) { // until the kill, which thus often meets a collection of blobs
+            engine.blobs().steer();
+            Thread.sleep(1);
+        }
     }
 
     /** Returns the value of a key, which contains the sequence number. */
     static String value(long sequence) {
-        return sequence + " " + PADDING;
+        return sequence + " " + (isBlob(sequence) ? BLOB_PADDING : PADDING);
     }
 
     static long sequenceOf(String value) {
         return Long.parseLong(value.substring(0, value.indexOf(' ')));
     }
 
+    private static boolean isBlob(long sequence) {
+        return sequence % WRITES_PER_BLOB == 0;
+    }
+
+    /** Blobs are overwritten in no order, so their files have live blobs beside garbage. */
+    private static String key(long sequence) {
+        return isBlob(sequence) ? "blob" + new SplittableRandom(sequence).nextInt(BLOB_KEYS) : "k" + sequence % KEYS;
+    }
+
     private void writeNext() {
         long sequence = next++;
-        String key = "k" + sequence % KEYS;
+        String key = key(sequence);
         records.take(Key.of(key), new RecordReader() {
             @Override
             public void found(StoredRecord before) {
