@@ -104,10 +104,7 @@ final class BlobFiles {
     }
 
     private long upperTableBytes() {
-        return files.tables().stream()
-                .filter(table -> table.level() < TableFile.LAST_LEVEL)
-                .mapToLong(TableFile::bytes)
-                .sum();
+        return TableFile.bytesOf(files.tables().stream().filter(table -> table.level() < TableFile.LAST_LEVEL));
     }
 
     private void collect(BlobPolicy atBegin) throws RocksDBException {

@@ -48,7 +48,7 @@ final class CollectionPlan {
             level++;
             done = new byte[0];
             due = due(tables);
-            levelBytes = bytes(due);
+            levelBytes = TableFile.bytesOf(due.stream());
         }
         if (due.isEmpty()) {
             return Optional.empty();
@@ -77,7 +77,8 @@ final class CollectionPlan {
         }
         for (TableFile table : due.subList(1, due.size())) {
             taken.add(table);
-            if (bytes(taken) > levelBytes / STEPS_PER_LEVEL || bytesRead(taken, target, tables) > stepBytesMax) {
+            if (TableFile.bytesOf(taken.stream()) > levelBytes / STEPS_PER_LEVEL
+                    || bytesRead(taken, target, tables) > stepBytesMax) {
                 taken.remove(taken.size() - 1);
                 break;
             }
@@ -89,12 +90,7 @@ final class CollectionPlan {
     private long bytesRead(List<TableFile> taken, int target, List<TableFile> tables) {
         byte[] first = taken.get(0).first();
         byte[] last = taken.get(taken.size() - 1).last();
-        return bytes(tables.stream()
-                .filter(table -> (table.level() == level || table.level() == target) && table.overlaps(first, last))
-                .toList());
-    }
-
-    private static long bytes(List<TableFile> tables) {
-        return tables.stream().mapToLong(TableFile::bytes).sum();
+        return TableFile.bytesOf(tables.stream()
+                .filter(table -> (table.level() == level || table.level() == target) && table.overlaps(first, last)));
     }
 }
