@@ -239,6 +239,12 @@ final class OperationContext {
                 isForDisks ? WriteOutcome.Why.DISK_FULL : WriteOutcome.Why.TOO_FEW_STORES, usable, required);
     }
 
+    /** Are W nodes in reach now that could keep a write of the key? {@link #refusal} counts suspects too. */
+    boolean reachesWriteQuorum(Key key) {
+        Route route = route(key);
+        return usable(route, key, route.view()::isReachable) >= settings.writeQuorum();
+    }
+
     /**
      * How many nodes could take a copy, counted up to W: owners, and fallbacks if quorums are sloppy. During a move,
      * the set with fewer nodes counts.

@@ -23,6 +23,7 @@ import java.util.Map;
  *   <li>The nearest owners are asked, one more after each refusal, and all after the hedge time or if a fallback was
  *       silent.
  *   <li>If owners are slow, a write that needs no quorum goes on with the answers that it has.
+ *   <li>It does not while fewer than W nodes are in reach. It waits for them, and then asks again (rule 44).
  * </ol>
  *
  * <p>A cleanup asks all owners if most are in reach, and waits for these until the hedge time (rules 39 and 43).
@@ -36,12 +37,17 @@ final class ReadBeforeWrite {
         /** No further answer is awaited. */
         void asked();
 
+        /** The node was cut off while it asked, and is in reach again. */
+        void askAgain();
+
         /** Takes room for the values of an answer. Without room, the operation stops the asking. */
         boolean holds(KeyState answer);
 
         /** An owner has a newer ring. */
         void stale();
     }
+
+    private static final long REACH_POLL_MILLIS = 50;
 
     private final OperationContext context;
     private final Route route;
@@ -54,6 +60,7 @@ final class ReadBeforeWrite {
     private List<DiskId> notAsked = List.of();
     private Clock.Ticks begun; // when the first owner was asked
     private boolean isHedged;
+    private boolean wasCutOff; // when all owners were asked
     private boolean isStopped;
 
     ReadBeforeWrite(
@@ -86,7 +93,7 @@ final class ReadBeforeWrite {
         notAsked = context.otherReaders(route);
         boolean asksAll = plan.isCleanup() && awaitAllInReach();
         if (isDone()) {
-            driver.asked();
+            goOn();
             return;
         }
         begun = context.clock.monotonic();
@@ -100,10 +107,36 @@ final class ReadBeforeWrite {
             }
             context.telemetry.count(Telemetry.Counter.HEDGE);
             ask(notAsked.size());
+            wasCutOff = isCutOff();
             long half = untilStartBy() / 2; // after that time the key is not taken
             long patience = context.patienceMillis(context.route(key).view(), asking.values());
-            driver.after(plan.needsQuorum() ? half : Math.min(half, patience), driver::asked);
+            driver.after(plan.needsQuorum() ? half : Math.min(half, patience), this::goOn);
         });
+    }
+
+    /** A write that needs a quorum of answers, or is a second attempt, is refused without them. */
+    private void goOn() {
+        boolean lacksAnswers = !asked.isEnough() && !plan.needsQuorum() && !attempt.askFirst();
+        if (lacksAnswers && (wasCutOff || isCutOff())) {
+            awaitReach();
+        } else {
+            driver.asked();
+        }
+    }
+
+    /** Late answers still count meanwhile. */
+    private void awaitReach() {
+        driver.after(REACH_POLL_MILLIS, () -> {
+            if (isCutOff()) {
+                awaitReach();
+            } else {
+                driver.askAgain();
+            }
+        });
+    }
+
+    private boolean isCutOff() {
+        return !context.reachesWriteQuorum(key);
     }
 
     /** Returns false if this node and the others in reach are no majority of the owners. */
@@ -163,7 +196,7 @@ final class ReadBeforeWrite {
             ask(1);
         }
         if (isDone()) {
-            driver.asked();
+            goOn();
         }
     }
 

@@ -202,6 +202,11 @@ final class WriteOperation {
                     }
 
                     @Override
+                    public void askAgain() {
+                        start();
+                    }
+
+                    @Override
                     public boolean holds(KeyState answer) {
                         boolean hasRoom = memory.holdsAnswer(answer);
                         if (!hasRoom) {

@@ -56,6 +56,38 @@ class WriteStoriesTest {
     }
 
     @Test
+    void plainDeleteAtANodeThatIsCutOffAsksAgainWhenItIsBack() {
+        story.hold("A", "B");
+        story.node("A").written(put("s1")); // on A and C
+        story.loseHeldAndRelease();
+        story.node("B").isDisconnectedFrom("A", "C");
+        story.hold("B", "A");
+        story.hold("B", "C");
+
+        List<WriteOutcome> delete = story.node("B").start(delete("d"));
+        story.pass(1_000);
+        story.loseHeldAndRelease();
+        story.node("B").reaches("A", "C");
+        story.pass(3_000);
+
+        assertThat(delete).singleElement().isInstanceOf(WriteOutcome.Written.class);
+        assertThat(story.node("C").values()).isEmpty();
+    }
+
+    @Test
+    void plainPutAtANodeThatStaysCutOffIsNotApplied() {
+        story.node("B").isDisconnectedFrom("A", "C");
+        story.hold("B", "A");
+        story.hold("B", "C");
+
+        List<WriteOutcome> put = story.node("B").start(put("s1"));
+        story.pass(10_000);
+
+        assertThat(put).singleElement().isInstanceOf(WriteOutcome.Rejected.class);
+        assertThat(story.node("B").stored().isAbsent()).isTrue();
+    }
+
+    @Test
     void plainDeleteCoversTheVersionsOfOtherOwners() {
         story.hold("A", "B");
         story.node("A").written(put("s1"));
