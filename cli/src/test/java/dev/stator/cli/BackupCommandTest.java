@@ -190,6 +190,13 @@ class BackupCommandTest {
     }
 
     @Test
+    void nodeThatHasLeftTheRingIsNotMissed() throws IOException {
+        scene.keys.hasRing("{\"w\":1,\"members\":[{\"name\":\"b\",\"state\":\"LEFT\",\"reachable\":false}]}");
+
+        assertThat(scene.backup("--name", "one").err()).isEmpty();
+    }
+
+    @Test
     @Tag("ci")
     void keepDeletesNothingThroughASymbolicLink() throws IOException {
         scene.backup("--name", "one");

@@ -74,7 +74,10 @@ public record Source(
         }
     }
 
-    /** Names the unreachable nodes if they are at least W: only then can a write be on them alone. */
+    /**
+     * Names the unreachable nodes if they are at least W: only then can a write be on them alone. The ring also lists
+     * the nodes that have left it and the disks that were replaced, and these hold nothing.
+     */
     public Optional<String> absentWriteQuorum() throws IOException {
         StatorClient.Fetched fetched = fetch(client, "/v1/ring");
         if (fetched instanceof StatorClient.Nothing nothing) {
@@ -85,7 +88,8 @@ public record Source(
         JsonNode ring = JSON.readTree(answer.status() == 200 ? answer.text() : "{}");
         List<String> absent = new ArrayList<>();
         for (JsonNode member : ring.path("members")) {
-            if (!member.path("reachable").asBoolean()) {
+            boolean hasLeft = member.path("state").asText().equals("LEFT");
+            if (!hasLeft && !member.path("reachable").asBoolean()) {
                 absent.add(PrintableText.all(member.path("name").asText()));
             }
         }
