@@ -40,6 +40,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -232,6 +233,14 @@ public final class HttpServer {
 
         private ExchangeHandler exchange(boolean isStream, Function<Channel, Supplier<Requester>> clients) {
             return new ExchangeHandler(router, budgets, maxValueBytes, isStream, () -> isLeaving, date, clients);
+        }
+
+        /** Clients give up their connections to a node that was paused or slow, which is worth no warning. */
+        @Override
+        protected void handshakeFailure(ChannelHandlerContext context, Throwable cause) throws Exception {
+            if (!(cause instanceof ClosedChannelException)) {
+                super.handshakeFailure(context, cause);
+            }
         }
 
         /** Answers a client that sends HTTP without TLS, before the connection closes. */

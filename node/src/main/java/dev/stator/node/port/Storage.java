@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * further writes until the node restarts.
  */
 public interface Storage {
+    /** The reason of each failure after the node has begun to stop. */
+    String CLOSED = "the storage is closed";
+
     /** The order of keys in a scan: by position, then by their bytes. */
     Comparator<Key> SCAN_ORDER =
             ((Comparator<Key>) (a, b) -> Long.compareUnsigned(a.position(), b.position())).thenComparing(key -> key);

@@ -517,8 +517,11 @@ public final class Records {
     }
 
     private void hasFailed(String reason) {
-        if (broken == null) {
-            broken = reason;
+        if (broken != null) {
+            return;
+        }
+        broken = reason;
+        if (!reason.equals(Storage.CLOSED)) {
             telemetry.count(Telemetry.Counter.WRITE_ERROR);
             telemetry.warn("a write to disk failed, so this process accepts no more writes; reason=" + reason);
         }

@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.port.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * the pages, and would report success.
  */
 final class GroupCommit {
-    private static final String CLOSED = "the storage is closed";
-
     /** With durability BUFFERED, so many times {@code groupBytesMax} may be unsynced before the delay is over. */
     private static final int LAZY_GROUPS_MAX = 4;
 
@@ -75,7 +74,7 @@ final class GroupCommit {
         queued.add(batch);
         committer.wake();
         if (isCommitEnded) {
-            failQueued(CLOSED);
+            failQueued(Storage.CLOSED);
         }
     }
 
@@ -109,7 +108,7 @@ final class GroupCommit {
         } finally {
             isCommitEnded = true;
             String failed = failure.get();
-            failQueued(failed == null ? CLOSED : failed);
+            failQueued(failed == null ? Storage.CLOSED : failed);
         }
     }
 

@@ -32,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * and queues writes, and the engine reports results by tasks on that loop.
  */
 public final class RocksEngine implements AutoCloseable {
-    static final String CLOSED = "the storage is closed";
-
     private static final Logger log = LoggerFactory.getLogger(RocksEngine.class);
     private static final long LOOP_WAIT_SECONDS = 10;
     private static final int SCAN_THREADS = 4;
@@ -111,7 +109,7 @@ public final class RocksEngine implements AutoCloseable {
      */
     public synchronized Storage storage(Executor loop) {
         if (isClosed) {
-            throw new IllegalStateException(CLOSED);
+            throw new IllegalStateException(Storage.CLOSED);
         }
         RocksStorage storage = new RocksStorage(this, new ShardLoop(loop));
         storages.add(storage);

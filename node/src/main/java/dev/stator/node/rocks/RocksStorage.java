@@ -52,7 +52,7 @@ final class RocksStorage implements Storage {
 
     @Override
     public Lookup lookup(Table table, Key key) {
-        return isClosed ? new Lookup.Failed(RocksEngine.CLOSED) : reads.lookup(Family.of(table), key);
+        return isClosed ? new Lookup.Failed(CLOSED) : reads.lookup(Family.of(table), key);
     }
 
     @Override
@@ -62,7 +62,7 @@ final class RocksStorage implements Storage {
 
     @Override
     public Lookup lookupMetadata(Key key) {
-        return isClosed ? new Lookup.Failed(RocksEngine.CLOSED) : reads.lookupMetadata(key);
+        return isClosed ? new Lookup.Failed(CLOSED) : reads.lookupMetadata(key);
     }
 
     @Override
@@ -121,7 +121,7 @@ final class RocksStorage implements Storage {
     private <T> void readFromDisk(
             Predicate<Runnable> pool, Consumer<T> then, Function<String, T> failed, DiskRead<T> read) {
         if (isClosed) {
-            loop.run(() -> then.accept(failed.apply(RocksEngine.CLOSED)));
+            loop.run(() -> then.accept(failed.apply(CLOSED)));
             return;
         }
         boolean isQueued = pool.test(() -> {
@@ -238,7 +238,7 @@ final class RocksStorage implements Storage {
 
     private void gather(QueuedWrite write) {
         if (isClosed) {
-            loop.run(() -> write.progress().failed(RocksEngine.CLOSED));
+            loop.run(() -> write.progress().failed(CLOSED));
             return;
         }
         ShardBatch batch = gathering;
@@ -266,7 +266,7 @@ final class RocksStorage implements Storage {
     @Override
     public void saveRing(RingState ring, Progress progress) {
         if (isClosed) {
-            loop.run(() -> progress.failed(RocksEngine.CLOSED));
+            loop.run(() -> progress.failed(CLOSED));
         } else {
             engine.saveRing(ring, loop, progress);
         }

@@ -3,13 +3,16 @@ package dev.stator.node.system;
 import dev.stator.node.kernel.Loop;
 import dev.stator.node.port.Timers;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
 
 /** A shard's loop and timers, on the Netty event loop that also serves its sockets. */
 public final class NettyLoop implements Loop, Timers {
@@ -71,8 +74,15 @@ public final class NettyLoop implements Loop, Timers {
         try {
             task.run();
         } catch (RuntimeException | Error bug) {
+            if (bug instanceof RejectedExecutionException && isAnyLoopEnding()) {
+                return; // the node stops, and the task has handed work to a loop that has ended first
+            }
             onBug.accept(bug);
             throw bug;
         }
+    }
+
+    private boolean isAnyLoopEnding() {
+        return StreamSupport.stream(eventLoop.parent().spliterator(), false).anyMatch(EventExecutor::isShuttingDown);
     }
 }

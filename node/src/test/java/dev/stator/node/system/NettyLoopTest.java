@@ -3,7 +3,11 @@ package dev.stator.node.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.local.LocalIoHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +33,22 @@ class NettyLoopTest {
         assertThatThrownBy(() -> loop.run(this::fail)).isSameAs(bug);
 
         assertThat(bugs).containsExactly(bug);
+    }
+
+    @Test
+    void workForALoopThatHasEndedFirstIsNoBug() {
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(2, LocalIoHandler.newFactory());
+        try {
+            NettyLoop running = new NettyLoop(loops.next(), bugs::add);
+            EventLoop ended = loops.next();
+            var unused = ended.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+
+            running.run(() -> ended.execute(() -> {}));
+
+            assertThat(bugs).isEmpty();
+        } finally {
+            var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
     }
 
     @Test
