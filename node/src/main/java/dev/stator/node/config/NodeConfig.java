@@ -46,8 +46,9 @@ import org.jspecify.annotations.Nullable;
  *       more and more kinds of writes at 85, 92 and 95 % (0)
  *   <li>tombstoneMillis, sweepMillis: how long a node remembers a deleted key at least, and the period of the sweeps
  *       after two or three of which it forgets the key; the same on all nodes. Shorter times save disk space after many
- *       deletes. Deletes stay safe, but nodes recognise late retries and old contexts only for this time (10 days, 6
- *       hours)
+ *       deletes. Deletes stay safe, but nodes recognise late retries and old contexts only for this time. Expired
+ *       values, and for a day at most the partitions that have moved away, stay for a tenth of the first time (10 days,
+ *       6 hours)
  *   <li>shards: the number of event loops; 0 for one per core. More loops than free cores make the node slower. The
  *       limit is one per 64 MiB of heap (0)
  *   <li>recordCacheBytes: heap for a cache of records, for all shards together (a sixth of the heap)
@@ -239,11 +240,14 @@ public record NodeConfig(
 
         private Lifetimes lifetimes() {
             Lifetimes usual = Lifetimes.USUAL;
+            long tombstoneMillis =
+                    number("tombstoneMillis", usual.tombstoneMillis(), LIFETIME_MILLIS_MIN, LIFETIME_MILLIS_MAX);
             return new Lifetimes(
-                    number("tombstoneMillis", usual.tombstoneMillis(), LIFETIME_MILLIS_MIN, LIFETIME_MILLIS_MAX),
+                    tombstoneMillis,
                     number("sweepMillis", usual.sweepMillis(), LIFETIME_MILLIS_MIN, LIFETIME_MILLIS_MAX),
                     usual.hintMillis(),
-                    usual.clockEntriesMax());
+                    usual.clockEntriesMax(),
+                    Math.min(usual.leftoverMillis(), tombstoneMillis / 10));
         }
 
         private @Nullable String take(String key) {

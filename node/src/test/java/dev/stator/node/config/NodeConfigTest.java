@@ -65,6 +65,7 @@ class NodeConfigTest {
 
         assertThat(shorter.tombstoneMillis()).isEqualTo(3_000);
         assertThat(shorter.sweepMillis()).isEqualTo(2_000);
+        assertThat(shorter.leftoverMillis()).isEqualTo(300);
         environment.put("STATOR_SWEEP_MILLIS", "0");
         assertThatThrownBy(() -> NodeConfig.ofEnvironment(environment))
                 .hasMessageContaining("STATOR_SWEEP_MILLIS must be 1000..");
