@@ -6,6 +6,7 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.Ballast;
 import dev.stator.ring.Key;
 import dev.stator.testkit.Eventually;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class FullDiskIT {
     void start(@TempDir Path directory) {
         cluster = Cluster.upWithDisksOf(CAPACITY_BYTES, directory, Cluster.FIVE);
         ballasts = cluster.nodes().stream()
-                .map(node -> new Ballast(node, CAPACITY_BYTES))
+                .map(node -> new Ballast(Path.of(node.data()), CAPACITY_BYTES))
                 .toList();
         any = cluster.client();
     }

@@ -12,7 +12,7 @@ public record Release(String commit) {
     public static final Release FIRST = new Release("18b957b");
     static final Release THIRD = new Release("139007c");
     static final Release FOURTH = new Release("1600f8c");
-    static final Release LAST = new Release("c6b4fc2");
+    public static final Release LAST = new Release("c6b4fc2");
 
     private static final int BUILD_SECONDS_MAX = 900;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.client.StatorClient;
+import dev.stator.e2e.large.Ballast;
 import dev.stator.e2e.large.FileTrees;
 import dev.stator.testkit.Eventually;
 import java.io.IOException;
@@ -215,7 +216,7 @@ final class StoreUnderLoad implements AutoCloseable {
 
     /** Lets the users work while the disk of one node is full. All disks must have this capacity. */
     void fillOneDisk(long capacityBytes, Tally tally) throws Exception {
-        Ballast ballast = new Ballast(cluster.node(0), capacityBytes);
+        Ballast ballast = new Ballast(Path.of(cluster.node(0).data()), capacityBytes);
         during(tally, () -> {
             ballast.fillTo(0.97);
             Eventually.await("a full disk").until(() -> cluster.disk(0).equals("full"));

@@ -3,6 +3,7 @@ package dev.stator.e2e.compare;
 import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.FileTrees;
 import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.MemoryLimit;
 import dev.stator.e2e.large.Proc;
 import dev.stator.e2e.large.RunningCommands;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.Generator;
 import dev.stator.e2e.large.Interval;
 import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.MemoryLimit;
 import dev.stator.e2e.large.Pace;
 import dev.stator.e2e.large.Proc;
 import dev.stator.e2e.large.ProcessUsage;

@@ -7,6 +7,7 @@ import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.MeasuredStore;
+import dev.stator.e2e.large.MemoryLimit;
 import dev.stator.e2e.large.Node;
 import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.RunningCommands;
@@ -67,9 +68,7 @@ final class StatorServers implements Servers {
 
     @Override
     public List<Path> dataDirectories() throws IOException {
-        return store.nodes().stream()
-                .map(node -> store.directory().resolve("nodes/" + node.name() + "/data/db"))
-                .toList();
+        return store.nodes().stream().map(node -> node.data().resolve("db")).toList();
     }
 
     @Override

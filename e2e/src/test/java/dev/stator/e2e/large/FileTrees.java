@@ -1,5 +1,6 @@
 package dev.stator.e2e.large;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Copies, measures and deletes the directories that no process uses. */
+/** Measures directories, and copies and deletes those that no process uses. */
 public final class FileTrees {
     private FileTrees() {}
 
@@ -25,12 +26,12 @@ public final class FileTrees {
         }
     }
 
-    static long bytes(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-        }
+    /** A process may delete files meanwhile. */
+    public static long bytes(Path path) {
+        File[] inside = path.toFile().listFiles();
+        return inside == null
+                ? path.toFile().length()
+                : Stream.of(inside).mapToLong(file -> bytes(file.toPath())).sum();
     }
 
     public static void delete(Path directory) throws IOException {

@@ -1,6 +1,5 @@
 package dev.stator.e2e.large;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -31,21 +30,8 @@ record Link(Workspace workspace, MeasuredStore eu, MeasuredStore us) {
 
     /** Returns what keeps the link from being in step in both directions; empty if it is. */
     Optional<String> lag() throws IOException {
-        Optional<String> outward = otherStateThan("InStep", eu);
-        return outward.isPresent() ? outward : otherStateThan("InStep", us);
-    }
-
-    /** Returns the first report of a node whose link has another state; empty if there is none. */
-    static Optional<String> otherStateThan(String state, MeasuredStore store) throws IOException {
-        for (Node node : store.nodes()) {
-            JsonNode link = node.status().at("/links/0");
-            if (!link.path("state").asText().equals(state)) {
-                return Optional.of(node.name() + " of " + store.directory().getFileName() + " reports "
-                        + link.path("state").asText("no link") + " "
-                        + link.path("message").asText());
-            }
-        }
-        return Optional.empty();
+        Optional<String> outward = eu.linkStateOtherThan("InStep");
+        return outward.isPresent() ? outward : us.linkStateOtherThan("InStep");
     }
 
     private static boolean isKnownIn(MeasuredStore store) throws IOException {

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 
 /** The metrics of one node, in the text format of Prometheus. */
-record Metrics(String text) {
+public record Metrics(String text) {
     /** Returns the sum over all labels; 0 if the node has no such metric. */
-    double sum(String name) {
+    public double sum(String name) {
         return samples(name, "").sum();
     }
 
@@ -15,7 +15,7 @@ record Metrics(String text) {
     }
 
     /** Returns why the copies of this node may differ from those of the others; empty if they are equal. */
-    Optional<String> difference(int members) {
+    public Optional<String> difference(int members) {
         if (reachableMembers() < members) {
             return Optional.of("reaches " + reachableMembers() + " of " + members + " members");
         }

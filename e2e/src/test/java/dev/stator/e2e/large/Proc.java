@@ -1,10 +1,13 @@
 package dev.stator.e2e.large;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads what Linux tells about processes and the machine in {@code /proc}. */
@@ -79,18 +82,56 @@ public final class Proc {
         return file(pid, "cwd").toRealPath();
     }
 
-    /** Counts the established TCP connections that have this local port. */
-    public static long connectionsAt(int port) throws IOException {
-        String established = " *\\d+: \\w+:%04X \\w+:\\w+ 01 .*".formatted(port);
-        long connections = 0;
-        for (Path table : List.of(ROOT.resolve("net/tcp"), ROOT.resolve("net/tcp6"))) {
-            if (Files.exists(table)) { // the host may have no IPv6
-                connections += Files.readAllLines(table).stream()
-                        .filter(line -> line.matches(established))
-                        .count();
+    /** Returns what the open descriptors of a process name, such as a path or {@code socket:[1234]}. */
+    public static List<String> descriptors(long pid) {
+        List<String> targets = new ArrayList<>();
+        File[] links = file(pid, "fd").toFile().listFiles();
+        for (File link : links == null ? new File[0] : links) {
+            try {
+                targets.add(Files.readSymbolicLink(link.toPath()).toString());
+            } catch (IOException e) {
+                // the process has closed it meanwhile
             }
         }
-        return connections;
+        return targets;
+    }
+
+    /** Returns the local ports of a process's TCP connections to this port. */
+    public static List<Integer> portsConnectedTo(int port, long pid) throws IOException {
+        Set<String> own = Set.copyOf(descriptors(pid));
+        return tcpSockets().stream()
+                .filter(socket -> socket.remotePort() == port && own.contains(socket.descriptor()))
+                .map(TcpSocket::localPort)
+                .toList();
+    }
+
+    /** Counts the established TCP connections that have this local port. */
+    public static long connectionsAt(int port) throws IOException {
+        return tcpSockets().stream()
+                .filter(socket -> socket.isEstablished() && socket.localPort() == port)
+                .count();
+    }
+
+    private record TcpSocket(int localPort, int remotePort, boolean isEstablished, String descriptor) {}
+
+    /** The columns are the slot, both addresses, the state, five others, and the inode. */
+    private static List<TcpSocket> tcpSockets() throws IOException {
+        List<TcpSocket> sockets = new ArrayList<>();
+        for (Path table : List.of(ROOT.resolve("net/tcp"), ROOT.resolve("net/tcp6"))) {
+            if (Files.exists(table)) { // the host may have no IPv6
+                Files.readAllLines(table).stream()
+                        .skip(1)
+                        .map(line -> line.strip().split(" +", -1))
+                        .map(row -> new TcpSocket(
+                                port(row[1]), port(row[2]), row[3].equals("01"), "socket:[" + row[9] + "]"))
+                        .forEach(sockets::add);
+            }
+        }
+        return sockets;
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address.substring(address.indexOf(':') + 1), 16);
     }
 
     /** Returns the ids of a process's threads that have this text in their names. */

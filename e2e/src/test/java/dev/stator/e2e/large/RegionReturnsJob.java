@@ -22,7 +22,7 @@ final class RegionReturnsJob {
             link.us().settle();
             run.waiting().until("the link to be in step", link::lag);
             link.us().down();
-            run.waiting().until("the link to be lost", () -> Link.otherStateThan("Unreachable", link.eu()));
+            run.waiting().until("the link to be lost", () -> link.eu().linkStateOtherThan("Unreachable"));
             try (StatorClient client = link.eu().client()) {
                 new Loader(client, run.data()).put(run.data().keys(), DataSet.MISSED_KEYS);
             }

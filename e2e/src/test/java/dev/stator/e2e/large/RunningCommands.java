@@ -30,7 +30,7 @@ public final class RunningCommands {
     /** Starts a command in a session of its own. Ctrl-C does not end it, so its children can still be found. */
     public synchronized Subprocess start(List<String> words) throws IOException {
         if (isClosed) {
-            throw new JobFailure("the benchmark was stopped");
+            throw new JobFailure("the run was stopped");
         }
         Path output = directory.resolve("command-" + started.size() + ".log");
         Process process = new ProcessBuilder(

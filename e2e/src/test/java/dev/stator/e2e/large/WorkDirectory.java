@@ -40,7 +40,7 @@ public abstract class WorkDirectory implements AutoCloseable {
 
     protected final synchronized void requireOpen() {
         if (isClosed) {
-            throw new JobFailure("the benchmark was stopped");
+            throw new JobFailure("the run was stopped");
         }
     }
 

@@ -1,0 +1,63 @@
+package dev.stator.e2e.soak;
+
+import dev.stator.e2e.large.LocalStore;
+import dev.stator.e2e.large.Progress;
+import dev.stator.e2e.large.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes backups with {@code --keep}, and restores the last one. */
+final class Backups {
+    private static final int KEPT = 2;
+
+    /** A chain is deleted only after another has begun. */
+    private static final int CHAIN_LENGTH = 2;
+
+    private static final String SOURCE = "the restored backup";
+
+    private final LocalStore store;
+    private final Path place;
+    private final Findings findings;
+    private int made;
+    private Optional<Reading> last = Optional.empty();
+
+    Backups(LocalStore store, Path place, Findings findings) {
+        this.findings = findings;
+        this.store = store;
+        this.place = place;
+    }
+
+    /**
+     * Returns once the backup is complete.
+     *
+     * @param mayBeginChain false for the last backup of a run, so that its restore reads a chain
+     */
+    void make(long hintsDeliveredMillis, boolean mayBeginChain) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("backup", "--to", place.toString(), "--keep", "" + KEPT));
+        if (mayBeginChain && made % CHAIN_LENGTH == 0) {
+            words.add("--full");
+        }
+        long begun = System.currentTimeMillis();
+        Subprocess backup = store.command(words.toArray(String[]::new));
+        backup.await();
+        last = Optional.of(Reading.between(SOURCE, begun, System.currentTimeMillis(), hintsDeliveredMillis));
+        made++;
+        for (String line : Files.readAllLines(backup.output())) {
+            if (line.startsWith("stator: warning")) {
+                findings.add(Finding.ERROR, "a backup", line);
+            } else if (line.contains("complete") || line.contains("deleted")) {
+                Progress.say("  %s", line);
+            }
+        }
+    }
+
+    /** Restores the newest backup into an empty store, and returns from which time its keys are. */
+    Reading restoreInto(LocalStore empty) throws IOException, InterruptedException {
+        empty.command("restore", "--from", place.toString()).await();
+        return last.orElseThrow();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.stator.e2e.soak;
+
+import dev.stator.client.ClientConfig;
+import dev.stator.client.StatorClient;
+import dev.stator.e2e.large.JobFailure;
+import dev.stator.e2e.large.Pace;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Begins operations at a fixed rate, each on a thread of its own, so a slow request delays no other one. A key has one
+ * operation at a time. The Java client has its default settings.
+ */
+final class Clients implements AutoCloseable {
+    private static final long END_SECONDS = 60;
+
+    private final StatorClient client;
+    private final KeySpace keys;
+    private final Traffic traffic;
+    private final Findings findings;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private volatile boolean mayTouch;
+    private volatile long hintsDeliveredMillis;
+
+    Clients(ClientConfig config, KeySpace keys, Traffic traffic, Findings findings) {
+        this.client = StatorClient.open(config);
+        this.keys = keys;
+        this.traffic = traffic;
+        this.findings = findings;
+    }
+
+    void start(int perSecond, SplittableRandom random) {
+        run(() -> {
+            Pace pace = Pace.fixed(perSecond);
+            long start = System.nanoTime();
+            for (long index = 0; !threads.isShutdown(); index++) {
+                LockSupport.parkNanos(start + pace.dueNanos(index, 0) - System.nanoTime());
+                begin(random);
+            }
+        });
+    }
+
+    /** Call it once all nodes know renewals. Until then, clients get a key in place of touching it. */
+    void allowTouches() {
+        mayTouch = true;
+    }
+
+    /** Tells that the hints of all writes before this time are delivered. */
+    void hintsDelivered(long millis) {
+        hintsDeliveredMillis = millis;
+    }
+
+    long hintsDeliveredMillis() {
+        return hintsDeliveredMillis;
+    }
+
+    /** Throws if a client has ended with an exception, since its key is then unchecked. */
+    void requireRunning() {
+        if (failure.get() != null) {
+            throw new IllegalStateException("a client has failed", failure.get());
+        }
+    }
+
+    /** If the chosen key is in use, another key takes its turn. */
+    private void begin(SplittableRandom random) {
+        while (!threads.isShutdown()) {
+            Family family = Family.choose(random);
+            Operation chosen = family.chooseOperation(random);
+            Operation operation = chosen == Operation.TOUCH && !mayTouch ? Operation.GET : chosen;
+            KnownKey key = keys.choose(family, operation, random);
+            if (key.claim()) {
+                Requests requests =
+                        new Requests(client.blocking(), traffic, findings, key, random.split(), hintsDeliveredMillis);
+                run(() -> {
+                    requests.run(operation);
+                    key.release();
+                });
+                return;
+            }
+        }
+    }
+
+    private void run(Task task) {
+        try {
+            threads.execute(() -> {
+                try {
+                    task.run();
+                } catch (InterruptedException | RuntimeException | Error e) {
+                    failure.compareAndSet(null, e);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // the clients are stopping, and this operation is not begun
+        }
+    }
+
+    /** Returns when the last request has its answer. */
+    void stop() throws InterruptedException {
+        threads.shutdown();
+        if (!threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
+            throw new JobFailure("a request has not ended " + END_SECONDS + " s after its start");
+        }
+        requireRunning();
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        client.close();
+    }
+
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.stator.e2e.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pure parts of a run beside its {@link History}. */
+class DecisionsTest {
+    private static final Settings SETTINGS =
+            new Settings(1, Duration.ofHours(2), 5, 300, 1L << 30, Set.of(Fault.values()), Set.of());
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void seedDecidesARoundThatHasEveryFault() {
+        List<Schedule.Step> round = round(1);
+
+        assertThat(round).isEqualTo(round(1)).isNotEqualTo(round(2));
+        assertThat(round).extracting(Schedule.Step::fault).contains(Fault.values());
+        assertThat(round).filteredOn(step -> step.fault() == Fault.SCALE).hasSize(2);
+    }
+
+    @Test
+    void steadyGrowthDoesNotLevelOffButAPeakDoes() {
+        assertThat(Resource.DESCRIPTORS.levelsOff(descriptors(index -> 100 + index)))
+                .isFalse();
+        assertThat(Resource.DESCRIPTORS.levelsOff(descriptors(index -> Math.min(130, 100 + index))))
+                .isTrue();
+        assertThat(Resource.DESCRIPTORS.levelsOff(descriptors(index -> index == 80 ? 900 : 100)))
+                .isTrue();
+    }
+
+    @Test
+    void contextMayGrowOnlyWithTheProcessesOfNodes() {
+        assertThat(Resource.CONTEXT.levelsOff(List.of(new Sample(1, 1, 1, 1, 1, 0, 1, 1, 1, 400, 20))))
+                .isTrue();
+        assertThat(Resource.CONTEXT.levelsOff(List.of(new Sample(1, 1, 1, 1, 1, 0, 1, 1, 1, 400, 5))))
+                .isFalse();
+    }
+
+    @Test
+    void changedByteAndValueOfAnotherKeyWereNeverWritten() {
+        KnownKey key = new KnownKey(Family.HOT, 1, SETTINGS.data());
+        byte[] changed = key.value(1);
+        changed[changed.length - 1]++;
+        byte[] foreign = new KnownKey(Family.HOT, 2, SETTINGS.data()).value(1);
+        Findings findings = new Findings(directory.resolve("findings.txt"));
+
+        for (byte[] bytes : List.of(changed, foreign)) {
+            key.check(
+                    List.of(new KnownKey.Version(bytes, Optional.empty())), Reading.between("get", 1, 2, 0), findings);
+        }
+
+        assertThat(findings.summary()).contains("2 values were never written: 2 in get");
+    }
+
+    @Test
+    void eachMutantStillAppliesToItsSource() throws IOException {
+        for (Mutant mutant : Mutant.values()) {
+            String source = Files.readString(mutant.source(Path.of("..")));
+
+            assertThat(mutant.applyTo(source)).isNotEqualTo(source);
+        }
+    }
+
+    private static List<Schedule.Step> round(long seed) {
+        return new Schedule(SETTINGS, new SplittableRandom(seed)).nextRound();
+    }
+
+    private static List<Sample> descriptors(IntUnaryOperator count) {
+        return IntStream.range(0, 90)
+                .mapToObj(index -> new Sample(index, 1, 1, 1, 1, 0, 1, 1, count.applyAsInt(index), 1, 5))
+                .toList();
+    }
+}

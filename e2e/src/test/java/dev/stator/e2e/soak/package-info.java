@@ -1,0 +1,9 @@
+/**
+ * The soak test, which {@code e2e/soak} runs. {@link dev.stator.e2e.soak.SoakRun} has its steps, and {@link
+ * dev.stator.e2e.soak.History} decides what a key must hold. It knows the stores only as a user does, and shares no
+ * code with the nodes. {@code docs/TESTING.md} says how to run it.
+ */
+@NullMarked
+package dev.stator.e2e.soak;
+
+import org.jspecify.annotations.NullMarked;
