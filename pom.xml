@@ -35,10 +35,10 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-codec.version>1.22.0</commons-codec.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <fabric8.version>7.9.0</fabric8.version>
+    <fabric8.version>7.9.0</fabric8.version> <!-- keeps the major version that the operator SDK is built with -->
     <helm.version>0.0.21</helm.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.22.4</jackson.version> <!-- the newest one for which all of its modules exist -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>

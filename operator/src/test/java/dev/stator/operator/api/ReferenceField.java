@@ -49,7 +49,7 @@ record ReferenceField(String prefix, String name, Schema parent) {
 
     /** Returns whether the page lists the fields of this one. */
     boolean isExpanded() {
-        return isObject() && (!name.equals("template") || path().equals(TEMPLATE));
+        return isObject() && !isRepeatedTemplate() && !prefix.equals("status.");
     }
 
     String description() {
@@ -78,6 +78,10 @@ record ReferenceField(String prefix, String name, Schema parent) {
         return !element().fields().isEmpty() && !KUBERNETES_TYPES.containsKey(name);
     }
 
+    private boolean isRepeatedTemplate() {
+        return name.equals("template") && !path().equals(TEMPLATE);
+    }
+
     private boolean isList() {
         return schema().type().equals("array");
     }
@@ -85,7 +89,7 @@ record ReferenceField(String prefix, String name, Schema parent) {
     private String elementType() {
         Schema element = element();
         if (isObject()) {
-            return isExpanded() ? "object" : "as " + code(TEMPLATE);
+            return isRepeatedTemplate() ? "as " + code(TEMPLATE) : "object";
         }
         if (KUBERNETES_TYPES.containsKey(name)) {
             return code(KUBERNETES_TYPES.get(name));

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Writes {@code docs/KEYVALUESTORE.md} from the schema of the CRD. The spec, each object directly in it, and the status
- * have a section. Deeper fields are rows with their path.
+ * have a section. Deeper fields of the spec are rows with their path.
  */
 final class ReferencePage {
     private static final String HEAD = """
@@ -16,6 +16,7 @@ final class ReferencePage {
 
             This page lists the fields of the resource `KeyValueStore` (`stator.dev/v1alpha1`, short name `kvs`).
             The [CRD](../crds/keyvaluestores.stator.dev.yaml) also limits the length and the form of strings and lists.
+            `kubectl explain kvs.status.members` and the like describe the fields within those of the status.
 
             <!-- Generated from dev.stator.operator.api by: %s -->
             """.formatted(GeneratedCrd.REWRITE);
