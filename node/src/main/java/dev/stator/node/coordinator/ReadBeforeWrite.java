@@ -40,6 +40,9 @@ final class ReadBeforeWrite {
         /** The node was cut off while it asked, and is in reach again. */
         void askAgain();
 
+        /** The node is still cut off, and the deadline is near. */
+        void staysCutOff();
+
         /** Takes room for the values of an answer. Without room, the operation stops the asking. */
         boolean holds(KeyState answer);
 
@@ -126,6 +129,10 @@ final class ReadBeforeWrite {
 
     /** Late answers still count meanwhile. */
     private void awaitReach() {
+        if (isCutOff() && context.remainingMillis(attempt.deadline()) <= 2 * REACH_POLL_MILLIS) {
+            driver.staysCutOff();
+            return;
+        }
         driver.after(REACH_POLL_MILLIS, () -> {
             if (isCutOff()) {
                 awaitReach();

@@ -207,6 +207,11 @@ final class WriteOperation {
                     }
 
                     @Override
+                    public void staysCutOff() {
+                        end(context.rejected(WriteOutcome.Why.TOO_FEW_STORES), null);
+                    }
+
+                    @Override
                     public boolean holds(KeyState answer) {
                         boolean hasRoom = memory.holdsAnswer(answer);
                         if (!hasRoom) {
