@@ -10,13 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes backups with {@code --keep}, and restores the last one. */
+/**
+ * Makes backups with {@code --keep}, and restores the last one. Every second backup is a full one, after which the
+ * chain before it is deleted.
+ */
 final class Backups {
-    private static final int KEPT = 2;
-
-    /** A chain is deleted only after another has begun. */
-    private static final int CHAIN_LENGTH = 2;
-
     private static final String SOURCE = "the restored backup";
 
     private final LocalStore store;
@@ -37,8 +35,8 @@ final class Backups {
      * @param mayBeginChain false for the last backup of a run, so that its restore reads a chain
      */
     void make(long hintsDeliveredMillis, boolean mayBeginChain) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("backup", "--to", place.toString(), "--keep", "" + KEPT));
-        if (mayBeginChain && made % CHAIN_LENGTH == 0) {
+        List<String> words = new ArrayList<>(List.of("backup", "--to", place.toString(), "--keep", "1"));
+        if (mayBeginChain && made % 2 == 1) {
             words.add("--full");
         }
         long begun = System.currentTimeMillis();

@@ -36,8 +36,8 @@ final class Schedule {
         return switch (fault) {
             case KILL, PAUSE -> settings.killsPerRound();
             case CUT -> CUTS;
-            case SCALE -> 2;
-            case FILL, WIPE, WEIGHT, BACKUP -> 1;
+            case SCALE, BACKUP -> 2;
+            case FILL, WIPE, WEIGHT -> 1;
         };
     }
 }

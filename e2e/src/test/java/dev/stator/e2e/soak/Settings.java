@@ -52,7 +52,7 @@ record Settings(
         return (long) (3 * gigabytes * 1e9) + 2 * GIB;
     }
 
-    /** Four replicas with their garbage, and two chains of backups. */
+    /** Four replicas with their garbage, and two full backups. */
     long freeBytesNeeded() {
         return (long) (9 * gigabytes * 1e9) + 3 * GIB;
     }

@@ -50,6 +50,7 @@ import picocli.CommandLine.Option;
 public final class Soak implements Callable<Integer> {
     private static final Path CHECKOUT = Path.of(System.getProperty("stator.checkout", "."));
     private static final Path RELEASE = Path.of(System.getProperty("soak.release", "."));
+    private static final boolean CHECKS_ONLY = Boolean.getBoolean("soak.checksOnly");
 
     /** From this share of the volume, nodes begin to limit themselves. */
     private static final double USED_SHARE_MAX = 0.85;
@@ -137,10 +138,14 @@ public final class Soak implements Callable<Integer> {
                     gigabytes,
                     rate,
                     (long) memoryMebibytes << 20,
-                    possibleFaults(report),
+                    CHECKS_ONLY ? Set.copyOf(faults) : possibleFaults(report),
                     Set.copyOf(mutants));
             waiting = new Waiting(Duration.ofMinutes(waitMinutes));
-            results = newResults(settings);
+            Path parent = usableDirectory(settings);
+            if (CHECKS_ONLY) {
+                return 0;
+            }
+            results = Files.createTempDirectory(parent, "seed-" + seed + "-");
         } catch (IllegalArgumentException | IOException e) {
             System.err.println("soak: " + (e instanceof IOException ? "--dir cannot be used: " + e : e.getMessage()));
             return 2;
@@ -170,7 +175,7 @@ public final class Soak implements Callable<Integer> {
         return possible;
     }
 
-    private Path newResults(Settings settings) throws IOException {
+    private Path usableDirectory(Settings settings) throws IOException {
         Path parent = Files.createDirectories(directory).toRealPath();
         if (!parent.toString().matches("[^\\s,'\"\\\\]*")) {
             throw new IllegalArgumentException("--dir must have no space, comma, quote or backslash: " + parent);
@@ -187,6 +192,6 @@ public final class Soak implements Callable<Integer> {
                     parent,
                     Math.max(0, free) / 1e9));
         }
-        return Files.createTempDirectory(parent, "seed-" + seed + "-");
+        return parent;
     }
 }

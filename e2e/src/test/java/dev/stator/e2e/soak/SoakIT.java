@@ -26,6 +26,7 @@ class SoakIT {
     void storesKeepTheirPromisesThroughAnUpgradeAndEveryFault() throws IOException {
         Shell.Result result = soak("--minutes 8 --gigabytes 0.1").orFail();
 
+        assertThat(result.err()).contains("deleted");
         assertThat(result.out()).contains("PASSED").doesNotContain("the network is not cut");
         assertThat(result.out())
                 .contains(Stream.of(Fault.values()).map(Fault::word).toList());
