@@ -218,11 +218,11 @@ abstract class CommandCases {
                 .isEqualTo(rows(told, HELP));
     }
 
-    /** Returns each metric with its help text. */
+    /** Returns each metric with its help text. RocksDB documents its own properties. */
     private static Map<String, String> rows(String text, Pattern row) {
         Map<String, String> rows = new TreeMap<>();
         row.matcher(text).results().forEach(found -> rows.put(found.group(1), found.group(2)));
-        rows.keySet().removeIf(name -> name.endsWith("_created"));
+        rows.keySet().removeIf(name -> name.endsWith("_created") || name.startsWith("stator_rocksdb_"));
         return rows;
     }
 

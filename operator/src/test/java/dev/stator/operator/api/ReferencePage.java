@@ -15,7 +15,7 @@ final class ReferencePage {
             # KeyValueStore reference
 
             This page lists the fields of the resource `KeyValueStore` (`stator.dev/v1alpha1`, short name `kvs`).
-            The [CRD](../crds/keyvaluestores.stator.dev.yaml) also limits the length and the form of strings and lists.
+            The [CRD](../crds/keyvaluestores.stator.dev.yaml) has further rules, which a refusal names.
             `kubectl explain kvs.status.members` and the like describe the fields within those of the status.
 
             <!-- Generated from dev.stator.operator.api by: %s -->
@@ -39,23 +39,21 @@ final class ReferencePage {
     private void addSection(ReferenceField object) {
         text.append("\n## `" + object.path() + "`\n").append(wrapped(escaped(object.description()), ""));
         text.append("\n| Field | Type | Description |\n|---|---|---|\n");
-        addRules(addRows(object, object.path() + "."));
+        addRows(object, object.path() + ".");
         fields(object).stream().filter(ReferenceField::hasSection).forEach(this::addSection);
     }
 
-    /** Adds a row for each field below an object, and returns the validation rules of all of them. */
-    private List<Schema.Rule> addRows(ReferenceField object, String section) {
-        List<Schema.Rule> rules = new ArrayList<>(object.element().rules());
+    /** Adds a row for each field below an object. */
+    private void addRows(ReferenceField object, String section) {
         for (ReferenceField field : fields(object)) {
             if (!field.hasSection()) {
                 String name = field.path().substring(section.length());
                 text.append("| `" + name + "` | " + field.type() + " | " + description(field) + " |\n");
                 if (field.isExpanded()) {
-                    rules.addAll(addRows(field, section));
+                    addRows(field, section);
                 }
             }
         }
-        return rules;
     }
 
     /** Refers to an earlier field in place of repeating its description. */
@@ -66,11 +64,10 @@ final class ReferencePage {
                 : "See `" + first + "`.";
     }
 
-    /** Leaves out the rules that only make a field immutable, since its row says so. */
+    /** The rules of the resource itself concern its name, which has no row. */
     private void addRules(List<Schema.Rule> rules) {
         List<String> items = rules.stream()
                 .map(Schema.Rule::message)
-                .filter(message -> !message.endsWith(" is immutable"))
                 .map(message -> wrapped("- " + escaped(message) + ".", "  "))
                 .toList();
         if (!items.isEmpty()) {

@@ -16,7 +16,6 @@ class ReferencePageTest {
                   size: {type: integer, minimum: 1, maximum: 7, description: Counts.}
                 x-kubernetes-validations:
                 - {rule: self.size == oldSelf.size, message: spec.size is immutable}
-                - {rule: self.size != 4, message: spec.size must not be 4}
                 """);
 
         assertThat(page).endsWith("""
@@ -25,8 +24,6 @@ class ReferencePageTest {
                 | `size` | integer, required, immutable, 1 to 7 | Counts. |
                 | `mode` | `A` or `B`, default `A` | Selects. |
                 | `rate` | integer | Is 1 to 9. |
-
-                - spec.size must not be 4.
                 """);
     }
 
