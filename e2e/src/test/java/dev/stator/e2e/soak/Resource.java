@@ -14,8 +14,8 @@ enum Resource {
     /** A resource has levelled off if it grows by less from the middle third of a run to the last. */
     static final double GROWTH_MAX = 1.15;
 
-    /** A context of a few versions without their actors, and an actor with its counter. */
-    private static final int CONTEXT_CHARS = 120;
+    /** What a context has beside its actors: a header, and the live writes, of which an object has several. */
+    private static final int CONTEXT_CHARS = 200;
 
     private static final int CHARS_PER_PROCESS = 20;
 
