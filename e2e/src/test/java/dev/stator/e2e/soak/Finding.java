@@ -8,7 +8,7 @@ enum Finding {
     WRONG_EXPIRY("values have a wrong expiry"),
     FAILED_REQUEST("requests have failed"),
     ERROR("errors of nodes and warnings of backups were reported"),
-    GROWTH("resources do not level off"),
+    GROWTH("resources have grown beyond their bounds"),
     EARLIER_ATTEMPT("reads have shown a retried, unknown or hinted write after a later one, as CONSISTENCY.md allows");
 
     private final String summary;
