@@ -9,7 +9,6 @@ import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.MeasuredStore;
 import dev.stator.e2e.large.MemoryLimit;
 import dev.stator.e2e.large.Node;
-import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.RunningCommands;
 import dev.stator.ring.Key;
 import java.io.IOException;
@@ -45,12 +44,7 @@ final class StatorServers implements Servers {
     @Override
     public void load(DataSet data) throws IOException, InterruptedException {
         try (StatorClient client = store.client()) {
-            Loader loader = new Loader(client, data);
-            for (long first = 0; first < data.keys(); first += LOAD_STEP_KEYS) {
-                long end = Math.min(data.keys(), first + LOAD_STEP_KEYS);
-                loader.put(first, end - first);
-                Progress.say("%,d of %,d keys are loaded", end, data.keys());
-            }
+            new Loader(client, data).putAll(LOAD_STEP_KEYS);
         }
         store.settle();
     }

@@ -31,6 +31,15 @@ public final class Loader {
         this.free = new Semaphore(inFlightMax);
     }
 
+    /** Puts all keys of the data set, and tells the progress after each step. */
+    public void putAll(long stepKeys) throws InterruptedException {
+        for (long first = 0; first < data.keys(); first += stepKeys) {
+            long end = Math.min(data.keys(), first + stepKeys);
+            put(first, end - first);
+            Progress.say("%,d of %,d keys are loaded", end, data.keys());
+        }
+    }
+
     /** Returns when all these keys are acknowledged. The client's timeout bounds each put. */
     public void put(long first, long count) throws InterruptedException {
         writtenAt = System.nanoTime();

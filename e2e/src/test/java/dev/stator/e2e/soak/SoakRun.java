@@ -2,7 +2,6 @@ package dev.stator.e2e.soak;
 
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
-import dev.stator.e2e.large.DataSet;
 import dev.stator.e2e.large.Loader;
 import dev.stator.e2e.large.LocalStore;
 import dev.stator.e2e.large.Node;
@@ -133,15 +132,9 @@ final class SoakRun extends WorkDirectory {
     }
 
     private void load() throws IOException, InterruptedException {
-        DataSet data = settings.data();
         ClientConfig config = stores.main().clientConfig(stores.main().nodes());
         try (StatorClient client = StatorClient.openWithCallbacksOnLoop(config.withTimeout(ClientConfig.TIMEOUT_MAX))) {
-            Loader loader = new Loader(client, data);
-            for (long first = 0; first < data.keys(); first += LOAD_STEP_KEYS) {
-                long end = Math.min(data.keys(), first + LOAD_STEP_KEYS);
-                loader.put(first, end - first);
-                Progress.say("%,d of %,d keys are loaded", end, data.keys());
-            }
+            new Loader(client, settings.data()).putAll(LOAD_STEP_KEYS);
         }
         health.await();
     }

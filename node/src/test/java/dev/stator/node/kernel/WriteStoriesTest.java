@@ -41,9 +41,7 @@ class WriteStoriesTest {
         story.hold("A", "B");
         story.node("A").written(put("s1")); // on A and C
         story.loseHeldAndRelease();
-        story.node("B").isDisconnectedFrom("A", "C");
-        story.hold("B", "A");
-        story.hold("B", "C");
+        cutOffB();
 
         List<WriteOutcome> put = story.node("B").start(put("s2"));
         story.pass(300);
@@ -60,9 +58,7 @@ class WriteStoriesTest {
         story.hold("A", "B");
         story.node("A").written(put("s1")); // on A and C
         story.loseHeldAndRelease();
-        story.node("B").isDisconnectedFrom("A", "C");
-        story.hold("B", "A");
-        story.hold("B", "C");
+        cutOffB();
 
         List<WriteOutcome> delete = story.node("B").start(delete("d"));
         story.pass(1_000);
@@ -76,9 +72,7 @@ class WriteStoriesTest {
 
     @Test
     void plainPutAtANodeThatStaysCutOffIsNotApplied() {
-        story.node("B").isDisconnectedFrom("A", "C");
-        story.hold("B", "A");
-        story.hold("B", "C");
+        cutOffB();
 
         List<WriteOutcome> put = story.node("B").start(put("s1"));
         story.pass(10_000);
@@ -556,5 +550,11 @@ class WriteStoriesTest {
         story.pass(10_000);
 
         assertThat(replies).containsExactly(new Reply.NotMe(id, Reply.Reason.LATE, 1));
+    }
+
+    private void cutOffB() {
+        story.node("B").isDisconnectedFrom("A", "C");
+        story.hold("B", "A");
+        story.hold("B", "C");
     }
 }
