@@ -228,7 +228,7 @@ final class Node {
         watchRebalanceSettings(background);
         kernel.start(directory.ring());
         engine.disk(disk.last().share());
-        engine.buildIndexes(background);
+        engine.pace(background);
         log.info(
                 "node started name={} store={} storeId={} shards={} tls={} https={} internode={} admin={}",
                 config.name(),

@@ -29,6 +29,11 @@ public interface BackgroundBudget {
 
     long bytesPerSecond();
 
+    /** Has this node served users in the last second? */
+    default boolean hasUsers() {
+        return bytesPerSecond() != UNLIMITED;
+    }
+
     /** Were too many requests slow a moment ago? */
     boolean isBusy();
 

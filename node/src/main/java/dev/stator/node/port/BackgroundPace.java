@@ -64,7 +64,7 @@ public final class BackgroundPace {
 
     /** Has this node served users in the last second? */
     public boolean hasUsers() {
-        return budget.bytesPerSecond() != BackgroundBudget.UNLIMITED;
+        return budget.hasUsers();
     }
 
     /** Do users wait too long for this node? */

@@ -1,8 +1,10 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.port.BackgroundBudget;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -21,6 +23,8 @@ import org.slf4j.LoggerFactory;
  *       the tables are, so the steps read it from its beginning to its end.
  *   <li>RocksDB begins no compaction of its own during a step. So the next step waits for them, at most as long as the
  *       last one took. The {@link BackgroundRate} limits both kinds.
+ *   <li>After partitions were dropped, less garbage is enough for a collection, and that one is not urgent. It begins
+ *       no step while users wait too long, and beside any users it rests for {@value #REST} times as long as it works.
  * </ol>
  *
  * RocksDB's own trigger is not used. It copies blobs whose overwrites still lie in an upper level, and takes further
@@ -31,6 +35,7 @@ final class BlobFiles {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final double ROUNDING_MARGIN = 0.01;
+    private static final int REST = 9;
 
     /** A compaction has a buffer for each file that it reads. */
     private static final long READ_AHEAD_BYTES_MAX = 256 << 10;
@@ -46,6 +51,8 @@ final class BlobFiles {
     private long compactionsSeen;
     private long compactionsCollected;
     private boolean hasFailed;
+    private boolean isUrgent; // of the collection that runs
+    private volatile Optional<BackgroundBudget> budget = Optional.empty();
     private volatile double usedShare;
     private volatile boolean isClosing;
 
@@ -65,6 +72,11 @@ final class BlobFiles {
         usedShare = share;
     }
 
+    /** Any thread. */
+    void yieldTo(BackgroundBudget users) {
+        budget = Optional.of(users);
+    }
+
     private void steerUntilClosed() {
         while (!isClosing) {
             rest(steer() ? RETRY_NANOS : LOOK_NANOS);
@@ -77,7 +89,8 @@ final class BlobFiles {
             copy(0, 0); // after a collection has failed
             BlobPolicy policy = policy();
             resize(policy.sizes());
-            boolean isDue = isCollectionDue(policy);
+            isUrgent = isUrgent(policy);
+            boolean isDue = isCollectionDue(policy) && !yields(BackgroundBudget::isBusy);
             if (isDue) {
                 collect(policy);
             }
@@ -103,6 +116,14 @@ final class BlobFiles {
         return isDue;
     }
 
+    private boolean isUrgent(BlobPolicy policy) {
+        return policy.isCollectionDue(false, this::upperTableBytes);
+    }
+
+    private boolean yields(Predicate<BackgroundBudget> condition) {
+        return !isUrgent && budget.filter(condition).isPresent();
+    }
+
     private long upperTableBytes() {
         return TableFile.bytesOf(files.tables().stream().filter(table -> table.level() < TableFile.LAST_LEVEL));
     }
@@ -120,13 +141,27 @@ final class BlobFiles {
             boolean hasRun = files.compact(step.get(), sizes.recordTableBytes());
             copyUpTo(newestCollected);
             if (hasRun) {
+                long workedNanos = System.nanoTime() - begun;
                 plan.ran(step.get());
-                awaitCompactions(System.nanoTime() - begun);
+                yieldToUsers(REST * workedNanos);
+                awaitCompactions(workedNanos);
             } else {
                 rest(RETRY_NANOS);
             }
         }
         copy(0, 0);
+    }
+
+    /** New garbage or a fuller disk can make the collection urgent meanwhile. */
+    private void yieldToUsers(long restNanos) throws RocksDBException {
+        long begun = System.nanoTime();
+        while (!isClosing
+                && yields(users -> users.isBusy() || (users.hasUsers() && System.nanoTime() - begun < restNanos))) {
+            rest(Math.min(LOOK_NANOS, Math.max(RETRY_NANOS, restNanos)));
+            BlobPolicy policy = policy();
+            resize(policy.sizes());
+            isUrgent = isUrgent(policy);
+        }
     }
 
     private void awaitCompactions(long nanosMax) {

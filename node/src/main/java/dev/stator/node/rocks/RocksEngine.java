@@ -262,8 +262,11 @@ public final class RocksEngine implements AutoCloseable {
         indexBuilder.disk(usedShare);
     }
 
-    /** Begins to index the records that an older release has written, if there are any. */
-    public void buildIndexes(BackgroundBudget budget) {
+    /**
+     * Lets the work that can wait yield to users, and begins to index the records that an older release has written.
+     */
+    public void pace(BackgroundBudget budget) {
+        blobs.yieldTo(budget);
         indexBuilder.start(budget);
     }
 

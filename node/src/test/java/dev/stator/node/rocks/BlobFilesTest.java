@@ -3,8 +3,11 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.stator.node.port.BackgroundBudget;
+import dev.stator.node.port.ManualTime;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.system.AdaptiveBudget;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;
@@ -87,6 +90,69 @@ class BlobFilesTest extends OpenEngine {
         for (int i = 0; i < KEYS; i++) {
             assertThat(shard.read("k" + i)).isEqualTo(new Lookup.Found(record(i, VALUE_BYTES)));
         }
+    }
+
+    @Test
+    void littleGarbageWaitsWhileUsersWaitTooLong() throws IOException {
+        ManualTime time = new ManualTime();
+        engine.pace(busyBudget(time));
+        shrinkEvery(8);
+        long before = blobBytes();
+
+        TestRecords.collectBlobs(engine);
+        assertThat(blobBytes()).isEqualTo(before).isGreaterThan(ALL_BYTES);
+
+        time.passMillis(2_000); // the users have left
+        TestRecords.collectBlobs(engine);
+        assertThat(blobBytes()).isLessThan(ALL_BYTES * 95 / 100);
+    }
+
+    @Test
+    void littleGarbageIsCollectedBesideUsersWhoDoNotWait() throws IOException {
+        BackgroundBudget budget = new AdaptiveBudget(new ManualTime(), 1, 50);
+        budget.observed(100, 0);
+        engine.pace(budget);
+        shrinkEvery(8);
+
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isLessThan(ALL_BYTES * 95 / 100);
+    }
+
+    @Test
+    void muchGarbageIsCollectedWhileUsersWaitTooLong() throws IOException {
+        engine.pace(busyBudget(new ManualTime()));
+        shrinkEvery(2);
+
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isLessThan(ALL_BYTES * 3 / 4);
+    }
+
+    @Test
+    void fullDiskMakesLittleGarbageUrgent() throws IOException {
+        engine.pace(busyBudget(new ManualTime()));
+        shrinkEvery(8);
+
+        engine.disk(0.86);
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isLessThan(ALL_BYTES * 95 / 100);
+    }
+
+    private static BackgroundBudget busyBudget(ManualTime time) {
+        BackgroundBudget budget = new AdaptiveBudget(time, 1, 50);
+        time.passMillis(1_000);
+        budget.observed(100, 100);
+        return budget;
+    }
+
+    /** Makes garbage, and compacts it as the drop of a partition does. */
+    private void shrinkEvery(int keys) throws IOException {
+        for (int i = 0; i < KEYS; i += keys) {
+            write(i, i + 1, 10);
+        }
+        flush();
     }
 
     @Test

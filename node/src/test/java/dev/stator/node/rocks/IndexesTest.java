@@ -110,7 +110,7 @@ class IndexesTest extends OpenEngine {
         assertThat(engine.indexedShare()).isEqualTo(built).isStrictlyBetween(0.2, 0.5);
         assertMatches(Key.of("k1"), 100);
 
-        engine.buildIndexes(new AdaptiveBudget(new ManualTime(), 1, 50));
+        engine.pace(new AdaptiveBudget(new ManualTime(), 1, 50));
         for (int round = 0; round < 10_000 && engine.indexedShare() < 1; round++) {
             putAll("k", 20, "round" + round);
         }
