@@ -32,7 +32,7 @@ final class PatchMutants {
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
-                    .foundBy(73)
+                    .foundBy(119)
                     .in("coordinator/PatchDecision", "asked.ofAllOwners(own)", "List.of(own)"));
 
     private PatchMutants() {}

@@ -42,7 +42,7 @@ final class WriteMutants {
             breaking(
                             "rule 12: what an answer knows of the write is fetched",
                             "retry that only another owner knows is new")
-                    .foundBy(138)
+                    .foundBy(288)
                     .in(
                             "coordinator/WriteDecision",
                             "if (asked.ownerThatKnows(write.identity()).isPresent()) {",
