@@ -196,7 +196,7 @@ final class Contender {
 
     /** Stops the nodes if this run has started them, unless they are to be kept and are loaded. */
     void leave(boolean keeps) throws IOException {
-        RunningCommands.kill(commands.close());
+        commands.killWith(List.of());
         if (isStartedHere && !(keeps && isLoaded)) {
             stop();
         } else if (!servers.processes().isEmpty()) {

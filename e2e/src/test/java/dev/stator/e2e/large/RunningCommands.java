@@ -43,14 +43,22 @@ public final class RunningCommands {
         return new Subprocess(words, process, output, waiting);
     }
 
-    /** Refuses further commands, and returns those that still run. */
-    public synchronized List<ProcessHandle> close() {
+    /** Refuses further commands. Kills those that still run, and the processes of these stores. */
+    public void killWith(List<? extends LocalStore> stores) throws IOException {
+        List<ProcessHandle> parents = new ArrayList<>(close());
+        for (LocalStore store : stores) {
+            parents.addAll(store.processes());
+        }
+        kill(parents);
+    }
+
+    private synchronized List<ProcessHandle> close() {
         isClosed = true;
         return started.stream().filter(Process::isAlive).map(Process::toHandle).toList();
     }
 
     /** Kills parents before their children, so that no supervisor starts a node again. */
-    public static void kill(List<ProcessHandle> parents) {
+    private static void kill(List<ProcessHandle> parents) {
         List<ProcessHandle> all = Stream.concat(
                         parents.stream(), parents.stream().flatMap(ProcessHandle::descendants))
                 .toList();

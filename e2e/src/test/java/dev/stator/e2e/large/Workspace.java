@@ -82,11 +82,7 @@ final class Workspace extends WorkDirectory {
 
     @Override
     protected void stop() throws IOException {
-        List<ProcessHandle> parents = new ArrayList<>(commands.close());
-        for (MeasuredStore store : stores) {
-            parents.addAll(store.processes());
-        }
-        RunningCommands.kill(parents);
+        commands.killWith(stores);
         if (!isKept()) {
             saveLogs();
         }

@@ -44,10 +44,8 @@ class DecisionsTest {
 
     @Test
     void contextMayGrowOnlyWithTheProcessesOfNodes() {
-        assertThat(Resource.CONTEXT.levelsOff(List.of(new Sample(1, 1, 1, 1, 1, 0, 1, 1, 1, 400, 20))))
-                .isTrue();
-        assertThat(Resource.CONTEXT.levelsOff(List.of(new Sample(1, 1, 1, 1, 1, 0, 1, 1, 1, 400, 5))))
-                .isFalse();
+        assertThat(Resource.CONTEXT.levelsOff(contexts(index -> 5 + index / 4))).isTrue();
+        assertThat(Resource.CONTEXT.levelsOff(contexts(index -> 5))).isFalse();
     }
 
     @Test
@@ -82,6 +80,14 @@ class DecisionsTest {
     private static List<Sample> descriptors(IntUnaryOperator count) {
         return IntStream.range(0, 90)
                 .mapToObj(index -> new Sample(index, 1, 1, 1, 1, 0, 1, 1, count.applyAsInt(index), 1, 5))
+                .toList();
+    }
+
+    /** Contexts that grow steadily, by 20 characters in four samples. */
+    private static List<Sample> contexts(IntUnaryOperator processes) {
+        return IntStream.range(0, 90)
+                .mapToObj(index ->
+                        new Sample(index, 1, 1, 1, 1, 0, 1, 1, 1, 100 + 5 * index, processes.applyAsInt(index)))
                 .toList();
     }
 }

@@ -8,7 +8,7 @@ enum Fault {
     KILL,
     /** A node's process is stopped by a signal, and continues after a while. */
     PAUSE,
-    /** Packets are dropped between two nodes, between one node and all others, or between the stores. */
+    /** Packets are dropped for a while, in one of the forms of a {@link Cut}. */
     CUT,
     /** A node's disk is full for a while. */
     FILL,

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 final class Injector {
     private static final List<Integer> WEIGHTS = List.of(70, 100, 130);
     private static final int USUAL_WEIGHT = 100;
+    private static final List<Cut> CUTS = List.of(Cut.values());
 
     /** From 95 % a node refuses replicas of puts. */
     private static final double FULL_SHARE = 0.97;
@@ -84,17 +85,17 @@ final class Injector {
     private void cut(List<Node> nodes, Node node, SplittableRandom random, int seconds)
             throws IOException, InterruptedException {
         List<Node> others = nodes.stream().filter(each -> !each.equals(node)).toList();
-        switch (cuts++ % 3) {
-            case 0 -> {
+        switch (CUTS.get(cuts++ % CUTS.size())) {
+            case TWO_NODES -> {
                 Node other = others.get(random.nextInt(others.size()));
                 Progress.say("cutting %s off from %s for %d s", node.name(), other.name(), seconds);
                 firewall.cut(List.of(node), List.of(other));
             }
-            case 1 -> {
+            case ONE_NODE -> {
                 Progress.say("cutting %s off from all nodes of its store for %d s", node.name(), seconds);
                 firewall.cut(List.of(node), others);
             }
-            default -> {
+            case LINK -> {
                 Progress.say("cutting the link between the stores for %d s", seconds);
                 firewall.cut(nodes, stores.linked().nodes());
             }

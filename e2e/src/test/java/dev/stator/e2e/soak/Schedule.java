@@ -7,9 +7,6 @@ import java.util.SplittableRandom;
 
 /** Orders the faults by a seed, in rounds that each have all of them. Pure. */
 final class Schedule {
-    /** {@link Fault#CUT} has three forms, which take turns. */
-    private static final int CUTS = 3;
-
     /** @param seed decides the node and the duration */
     record Step(Fault fault, long seed) {}
 
@@ -35,7 +32,7 @@ final class Schedule {
     private int timesPerRound(Fault fault) {
         return switch (fault) {
             case KILL, PAUSE -> settings.killsPerRound();
-            case CUT -> CUTS;
+            case CUT -> Cut.values().length;
             case SCALE, BACKUP -> 2;
             case FILL, WIPE, WEIGHT -> 1;
         };

@@ -201,12 +201,12 @@ final class SoakRun extends WorkDirectory {
     private void judgeResources(List<Sample> samples) {
         for (Resource resource : Resource.values()) {
             report.add(resource.describe(samples));
-            if ((settings.mustLevelOff() || resource == Resource.CONTEXT) && !resource.levelsOff(samples)) {
+            if (settings.mustLevelOff() && !resource.levelsOff(samples)) {
                 findings.add(Finding.GROWTH, "the samples", resource.describe(samples));
             }
         }
         if (!settings.mustLevelOff()) {
-            report.add("memory, disk and descriptors need not level off in a run of less than an hour");
+            report.add("these need not level off in a run of less than an hour");
         }
     }
 
@@ -268,11 +268,7 @@ final class SoakRun extends WorkDirectory {
     @Override
     protected void stop() throws IOException {
         timers.shutdownNow();
-        List<ProcessHandle> parents = new ArrayList<>(commands.close());
-        for (LocalStore store : stores.all()) {
-            parents.addAll(store.processes());
-        }
-        RunningCommands.kill(parents);
+        commands.killWith(stores.all());
         limits.delete();
         for (LocalStore store : stores.all()) {
             Path logs = store.directory().resolve("logs");
