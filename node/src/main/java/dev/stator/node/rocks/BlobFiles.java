@@ -4,7 +4,6 @@ import dev.stator.node.port.BackgroundBudget;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -23,8 +22,8 @@ import org.slf4j.LoggerFactory;
  *       the tables are, so the steps read it from its beginning to its end.
  *   <li>RocksDB begins no compaction of its own during a step. So the next step waits for them, at most as long as the
  *       last one took. The {@link BackgroundRate} limits both kinds.
- *   <li>After partitions were dropped, less garbage is enough for a collection, and that one is not urgent. It begins
- *       no step while users wait too long, and beside any users it rests for {@value #REST} times as long as it works.
+ *   <li>After partitions were dropped, less garbage is enough for a collection, and that one yields to users
+ *       ({@link Urgency}).
  * </ol>
  *
  * RocksDB's own trigger is not used. It copies blobs whose overwrites still lie in an upper level, and takes further
@@ -35,7 +34,6 @@ final class BlobFiles {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final double ROUNDING_MARGIN = 0.01;
-    private static final int REST = 9;
 
     /** A compaction has a buffer for each file that it reads. */
     private static final long READ_AHEAD_BYTES_MAX = 256 << 10;
@@ -51,7 +49,6 @@ final class BlobFiles {
     private long compactionsSeen;
     private long compactionsCollected;
     private boolean hasFailed;
-    private boolean isUrgent; // of the collection that runs
     private volatile Optional<BackgroundBudget> budget = Optional.empty();
     private volatile double usedShare;
     private volatile boolean isClosing;
@@ -89,10 +86,10 @@ final class BlobFiles {
             copy(0, 0); // after a collection has failed
             BlobPolicy policy = policy();
             resize(policy.sizes());
-            isUrgent = isUrgent(policy);
-            boolean isDue = isCollectionDue(policy) && !yields(BackgroundBudget::isBusy);
+            Urgency urgency = urgency(policy);
+            boolean isDue = urgency != Urgency.NOT_DUE && !yields(urgency, 0, 0);
             if (isDue) {
-                collect(policy);
+                collect(policy, urgency);
             }
             hasFailed = false;
             return isDue;
@@ -105,30 +102,28 @@ final class BlobFiles {
         }
     }
 
-    private boolean isCollectionDue(BlobPolicy policy) {
+    private Urgency urgency(BlobPolicy policy) {
         long compactions = database.rangeCompactions();
         boolean isThorough = compactions == compactionsSeen && compactions != compactionsCollected; // after the last
         compactionsSeen = compactions;
-        boolean isDue = policy.isCollectionDue(isThorough, this::upperTableBytes);
-        if (isThorough && !isDue) {
+        Urgency urgency = policy.urgency(isThorough, this::upperTableBytes);
+        if (isThorough && urgency == Urgency.NOT_DUE) {
             compactionsCollected = compactions;
         }
-        return isDue;
+        return urgency;
     }
 
-    private boolean isUrgent(BlobPolicy policy) {
-        return policy.isCollectionDue(false, this::upperTableBytes);
-    }
-
-    private boolean yields(Predicate<BackgroundBudget> condition) {
-        return !isUrgent && budget.filter(condition).isPresent();
+    private boolean yields(Urgency urgency, long workedNanos, long restedNanos) {
+        return budget.filter(users -> urgency.yieldsTo(users, workedNanos, restedNanos))
+                .isPresent();
     }
 
     private long upperTableBytes() {
         return TableFile.bytesOf(files.tables().stream().filter(table -> table.level() < TableFile.LAST_LEVEL));
     }
 
-    private void collect(BlobPolicy atBegin) throws RocksDBException {
+    private void collect(BlobPolicy atBegin, Urgency urgencyAtBegin) throws RocksDBException {
+        Urgency urgency = urgencyAtBegin;
         long newestCollected = atBegin.newestCollected(files.blobFiles());
         copyUpTo(newestCollected);
         CollectionPlan plan = new CollectionPlan(files.tables(), atBegin.stepBytesMax());
@@ -143,7 +138,7 @@ final class BlobFiles {
             if (hasRun) {
                 long workedNanos = System.nanoTime() - begun;
                 plan.ran(step.get());
-                yieldToUsers(REST * workedNanos);
+                urgency = yieldToUsers(urgency, workedNanos);
                 awaitCompactions(workedNanos);
             } else {
                 rest(RETRY_NANOS);
@@ -152,16 +147,17 @@ final class BlobFiles {
         copy(0, 0);
     }
 
-    /** New garbage or a fuller disk can make the collection urgent meanwhile. */
-    private void yieldToUsers(long restNanos) throws RocksDBException {
+    /** Returns the urgency after the wait, since new garbage or a fuller disk can raise it. */
+    private Urgency yieldToUsers(Urgency before, long workedNanos) throws RocksDBException {
+        Urgency urgency = before;
         long begun = System.nanoTime();
-        while (!isClosing
-                && yields(users -> users.isBusy() || (users.hasUsers() && System.nanoTime() - begun < restNanos))) {
-            rest(Math.min(LOOK_NANOS, Math.max(RETRY_NANOS, restNanos)));
+        while (!isClosing && yields(urgency, workedNanos, System.nanoTime() - begun)) {
+            rest(Math.min(LOOK_NANOS, Math.max(RETRY_NANOS, workedNanos)));
             BlobPolicy policy = policy();
             resize(policy.sizes());
-            isUrgent = isUrgent(policy);
+            urgency = policy.urgency(false, this::upperTableBytes);
         }
+        return urgency;
     }
 
     private void awaitCompactions(long nanosMax) {

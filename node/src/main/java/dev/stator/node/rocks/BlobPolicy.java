@@ -93,7 +93,7 @@ record BlobPolicy(
     }
 
     /**
-     * Whether to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage, 4
+     * How soon to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage, 4
      * times with a tenth, and 9 times with a twentieth. So garbage may stay while the disk has room.
      *
      * <p>RocksDB counts a blob as garbage only when the key that overwrites it has reached its level. So each key in
@@ -103,16 +103,21 @@ record BlobPolicy(
      * @param isThorough whether much was deleted at once, so that one collection frees it for good
      * @param upperTableBytes the size of the tables above the last level; it takes a list of all tables
      */
-    boolean isCollectionDue(boolean isThorough, LongSupplier upperTableBytes) {
-        double most = isThorough ? GARBAGE_SHARE_THOROUGH : GARBAGE_SHARE_MAX;
-        double allowed = Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - usedShare, most)) * (tableBytes + blobBytes);
-        if (garbageBytes > allowed / 2) {
+    Urgency urgency(boolean isThorough, LongSupplier upperTableBytes) {
+        double allowed = allowedGarbageBytes(isThorough ? GARBAGE_SHARE_THOROUGH : GARBAGE_SHARE_MAX);
+        double garbage = garbageBytes;
+        if (2 * garbage > allowed) {
             double upperShare = (double) upperTableBytes.getAsLong() / Math.max(1, tableBytes);
-            if (garbageBytes + upperShare * (blobBytes - garbageBytes) > allowed) {
-                return true;
-            }
+            garbage += Math.min(garbage, upperShare * (blobBytes - garbageBytes));
         }
-        return hasTooManyFiles();
+        if (garbage > allowedGarbageBytes(GARBAGE_SHARE_MAX) || hasTooManyFiles()) {
+            return Urgency.URGENT;
+        }
+        return garbage > allowed ? Urgency.CAN_WAIT : Urgency.NOT_DUE;
+    }
+
+    private double allowedGarbageBytes(double shareMax) {
+        return Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - usedShare, shareMax)) * (tableBytes + blobBytes);
     }
 
     /**

@@ -38,31 +38,34 @@ class BlobPolicyTest {
 
     @Test
     void fullerDiskAllowsLessGarbage() {
-        assertThat(withGarbage(25, 0.2).isCollectionDue(false, () -> 0)).isFalse();
-        assertThat(withGarbage(30, 0.2).isCollectionDue(false, () -> 0)).isTrue();
-        assertThat(withGarbage(9, 0.8).isCollectionDue(false, () -> 0)).isFalse();
-        assertThat(withGarbage(11, 0.8).isCollectionDue(false, () -> 0)).isTrue();
-        assertThat(withGarbage(1, 0.99).isCollectionDue(false, () -> 0)).isFalse();
-        assertThat(withGarbage(3, 0.99).isCollectionDue(false, () -> 0)).isTrue();
+        assertThat(withGarbage(25, 0.2).urgency(false, () -> 0)).isEqualTo(Urgency.NOT_DUE);
+        assertThat(withGarbage(30, 0.2).urgency(false, () -> 0)).isEqualTo(Urgency.URGENT);
+        assertThat(withGarbage(9, 0.8).urgency(false, () -> 0)).isEqualTo(Urgency.NOT_DUE);
+        assertThat(withGarbage(11, 0.8).urgency(false, () -> 0)).isEqualTo(Urgency.URGENT);
+        assertThat(withGarbage(1, 0.99).urgency(false, () -> 0)).isEqualTo(Urgency.NOT_DUE);
+        assertThat(withGarbage(3, 0.99).urgency(false, () -> 0)).isEqualTo(Urgency.URGENT);
     }
 
     @Test
     void thoroughCollectionLeavesLittleGarbageOnAnyDisk() {
-        assertThat(withGarbage(6, 0.2).isCollectionDue(true, () -> 0)).isTrue();
+        assertThat(withGarbage(4, 0.2).urgency(true, () -> 0)).isEqualTo(Urgency.NOT_DUE);
+        assertThat(withGarbage(6, 0.2).urgency(true, () -> 0)).isEqualTo(Urgency.CAN_WAIT);
+        assertThat(withGarbage(6, 0.86).urgency(true, () -> 0)).isEqualTo(Urgency.URGENT);
+        assertThat(withGarbage(30, 0.2).urgency(true, () -> 0)).isEqualTo(Urgency.URGENT);
     }
 
     @Test
     void overwritesInUpperLevelsCountBeforeRocksDbKnowsTheirGarbage() {
         BlobPolicy policy = new BlobPolicy(OPTIONS, GIB, 100 * GIB, 20 * GIB, 1_000, 0.2);
 
-        assertThat(policy.isCollectionDue(false, () -> GIB / 20)).isFalse();
-        assertThat(policy.isCollectionDue(false, () -> GIB / 10)).isTrue();
+        assertThat(policy.urgency(false, () -> GIB / 20)).isEqualTo(Urgency.NOT_DUE);
+        assertThat(policy.urgency(false, () -> GIB / 10)).isEqualTo(Urgency.URGENT);
     }
 
     @Test
     void storeThatOnlyGrowsCollectsNothingEvenOnAFullDisk() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 1_000, 0.99).isCollectionDue(false, () -> GIB))
-                .isFalse();
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 1_000, 0.99).urgency(false, () -> GIB))
+                .isEqualTo(Urgency.NOT_DUE);
     }
 
     @Test
@@ -109,16 +112,16 @@ class BlobPolicyTest {
 
     @Test
     void manySmallFilesAreCollectedInALargeStoreToo() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, 0.2).isCollectionDue(false, () -> 0))
-                .isTrue();
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, 0.2).urgency(false, () -> 0))
+                .isEqualTo(Urgency.URGENT);
     }
 
     @Test
     void manySmallFilesAreCollectedWithoutGarbage() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, 0.8).isCollectionDue(false, () -> 0))
-                .isFalse();
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, 0.8).isCollectionDue(false, () -> 0))
-                .isTrue();
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, 0.8).urgency(false, () -> 0))
+                .isEqualTo(Urgency.NOT_DUE);
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, 0.8).urgency(false, () -> 0))
+                .isEqualTo(Urgency.URGENT);
     }
 
     /** The files have the numbers from 1 on. */
