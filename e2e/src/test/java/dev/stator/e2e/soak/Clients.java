@@ -3,7 +3,6 @@ package dev.stator.e2e.soak;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
 import dev.stator.e2e.large.JobFailure;
-import dev.stator.e2e.large.Pace;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * operation at a time. The Java client has its default settings.
  */
 final class Clients implements AutoCloseable {
+    private static final long WARM_UP_SECONDS = 60;
     private static final long END_SECONDS = 60;
 
     private final StatorClient client;
@@ -35,15 +35,21 @@ final class Clients implements AutoCloseable {
         this.findings = findings;
     }
 
-    void start(int perSecond, SplittableRandom random) {
+    /**
+     * Returns once the clients have their full rate. It rises over a minute, since the load has run only the code of
+     * puts, and six JVMs on one machine cannot compile the rest at once.
+     */
+    void start(int perSecond, SplittableRandom random) throws InterruptedException {
         run(() -> {
-            Pace pace = Pace.fixed(perSecond);
             long start = System.nanoTime();
-            for (long index = 0; !threads.isShutdown(); index++) {
-                LockSupport.parkNanos(start + pace.dueNanos(index, 0) - System.nanoTime());
+            double dueSeconds = 0;
+            while (!threads.isShutdown()) {
+                LockSupport.parkNanos(start + (long) (dueSeconds * 1e9) - System.nanoTime());
                 begin(random);
+                dueSeconds += 1 / (perSecond * Math.min(1, (dueSeconds + 1) / WARM_UP_SECONDS));
             }
         });
+        TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
     }
 
     /** Call it once all nodes know renewals. Until then, clients get a key in place of touching it. */

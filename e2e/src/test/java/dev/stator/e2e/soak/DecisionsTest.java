@@ -49,6 +49,13 @@ class DecisionsTest {
     }
 
     @Test
+    void oneContextThatIsTooLongForTheProcessesIsFound() {
+        assertThat(Resource.CONTEXT.staysBelowLimit(contexts(index -> 5))).isTrue();
+        assertThat(Resource.CONTEXT.staysBelowLimit(contexts(index -> index == 89 ? 1 : 5)))
+                .isFalse();
+    }
+
+    @Test
     void changedByteAndValueOfAnotherKeyWereNeverWritten() {
         KnownKey key = new KnownKey(Family.HOT, 1, SETTINGS.data());
         byte[] changed = key.value(1);

@@ -16,6 +16,9 @@ enum Resource {
     /** A resource has levelled off if it grows by less from the middle third of a run to the last. */
     private static final double GROWTH_MAX = 1.15;
 
+    /** An object's context also names the last write of each field, which the clients keep to a few. */
+    private static final int CONTEXT_CHARS_MAX_AT_START = 500;
+
     private final String title;
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
@@ -41,6 +44,14 @@ enum Resource {
     boolean levelsOff(List<Sample> samples) {
         double starts = median(samples, 2, Sample::processes) - median(samples, 1, Sample::processes);
         return median(samples, 2, measure) <= GROWTH_MAX * median(samples, 1, measure) + growthPerProcess * starts;
+    }
+
+    /** Memory and disk have limits that the kernel and the nodes enforce, so only contexts need one here. */
+    boolean staysBelowLimit(List<Sample> samples) {
+        return this != CONTEXT
+                || samples.stream()
+                        .allMatch(sample ->
+                                of(sample) <= CONTEXT_CHARS_MAX_AT_START + growthPerProcess * sample.processes());
     }
 
     String describe(List<Sample> samples) {

@@ -145,8 +145,10 @@ final class SoakRun extends WorkDirectory {
         Injector injector = new Injector(settings, stores, backups, new Firewall(commands, path()), commands);
         try (Clients clients =
                 new Clients(stores.main().clientConfig(stores.main().nodes()), keys, traffic, findings)) {
+            Progress.say("the clients begin, and raise their rate to %d a second", settings.requestsPerSecond());
+            double begun = timeline.seconds();
             clients.start(settings.requestsPerSecond(), random.split());
-            recover(clients, timeline, timeline.seconds());
+            recover(clients, timeline, begun);
             upgrade(clients, timeline);
             clients.allowTouches();
             for (int round = 1; round == 1 || hasTime(timeline); round++) {
@@ -201,7 +203,7 @@ final class SoakRun extends WorkDirectory {
     private void judgeResources(List<Sample> samples) {
         for (Resource resource : Resource.values()) {
             report.add(resource.describe(samples));
-            if (settings.mustLevelOff() && !resource.levelsOff(samples)) {
+            if (!resource.staysBelowLimit(samples) || (settings.mustLevelOff() && !resource.levelsOff(samples))) {
                 findings.add(Finding.GROWTH, "the samples", resource.describe(samples));
             }
         }
