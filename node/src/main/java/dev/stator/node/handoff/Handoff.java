@@ -16,11 +16,10 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Dynamo §4.6). {@code Shard} starts it, and a timer on the shard's loop drives it:
  *
  * <ol>
- *   <li>Each pass goes through the partitions with hints, one page at a time.
+ *   <li>Each {@link HintPass} goes through the partitions with hints. While an owner is out of reach or full, it takes
+ *       only the COUNTED ones, so the work follows the rate of writes and not the length of the outage.
  *   <li>Each hint is sent, whole, to every present owner that is in reach and not known to hold it, as a replica write
  *       under the present fence. {@link ReplayWindow} limits how many are under way.
  *   <li>A hint is dropped when all owners hold it durably and it has not changed meanwhile. Once W owners hold it, it
@@ -44,13 +44,9 @@ public final class Handoff {
     private static final long REST_MILLIS_MIN = 500;
     private static final long REST_MILLIS_MAX = 10_000;
     private static final int ACK_TIMEOUT_MILLIS = 5_000;
-    private static final Storage.PageLimit PAGE = new Storage.PageLimit(64, 1 << 20);
     private static final int REMEMBERED_MAX = 4096;
 
-    /**
-     * Above this size, hints that W owners already have wait until all owners are in reach, so that the disk does not
-     * read them in vain.
-     */
+    /** Above this size, hints wait until W owners are in reach, since no pass could make them BEST_EFFORT before. */
     private static final long PARTLY_BYTES_MAX = 64 << 20;
 
     private final DiskId self;
@@ -62,7 +58,6 @@ public final class Handoff {
     private final Telemetry telemetry;
     private final Calls calls;
     private final ReplayWindow window = new ReplayWindow();
-    private final Deque<Storage.Entry> page = new ArrayDeque<>();
     private final int writeQuorum;
     private final AwakeTime awake;
     private final HintExpiry expiry;
@@ -74,11 +69,7 @@ public final class Handoff {
     };
 
     private @Nullable ClusterView view;
-    private boolean isReading;
-    private boolean isPassing;
-    private int partition;
-    private @Nullable Key lastRead;
-    private boolean isPartitionRead;
+    private @Nullable HintPass pass;
     private boolean hasDelivered;
     private long restMillis = REST_MILLIS_MIN;
     private Clock.Ticks nextPass;
@@ -147,80 +138,47 @@ public final class Handoff {
         if (now == null) {
             return;
         }
-        if (!isPassing) {
+        if (pass == null) {
             if (!book.isCounted() || book.isEmpty() || nextPass.isAfter(clock.monotonic())) {
                 return;
             }
-            isPassing = true;
+            pass = new HintPass(book, this::resume);
             hasDelivered = false;
-            partition = 0;
-            lastRead = null;
-            isPartitionRead = false;
         }
+        HintPass running = pass;
         while (window.hasRoom()) {
-            Storage.Entry entry = page.poll();
-            if (entry != null) {
-                deliver(now, entry);
-            } else if (isReading) {
-                return;
-            } else if (!readOn(now)) {
-                endPass();
+            Optional<Storage.Entry> entry = running.poll();
+            if (entry.isEmpty()) {
+                if (!running.readOn(partition -> scope(partition, now))) {
+                    endPass();
+                }
                 return;
             }
+            deliver(now, entry.get());
         }
     }
 
-    /** @return false if nothing is left to read in this pass */
-    private boolean readOn(ClusterView now) {
-        if (isPartitionRead) {
-            partition++;
-            lastRead = null;
-            isPartitionRead = false;
+    private HintPass.Scope scope(int partition, ClusterView now) {
+        List<DiskId> writers = now.ring().placement(partition).writers();
+        if (doAllTakeWrites(now, writers)) {
+            return HintPass.Scope.ALL;
         }
-        Integer next = book.partitionFrom(partition);
-        while (next != null && !isWorthATry(next, now)) {
-            next = book.partitionFrom(next + 1);
-        }
-        if (next == null) {
-            return false;
-        }
-        if (next != partition) {
-            partition = next;
-            lastRead = null;
-        }
-        isReading = true;
-        book.scan(partition, lastRead, PAGE, scan -> {
-            isReading = false;
-            if (scan instanceof Storage.Scan.Page found) {
-                page.addAll(found.entries());
-                lastRead = found.entries().isEmpty()
-                        ? lastRead
-                        : found.entries().get(found.entries().size() - 1).key();
-                isPartitionRead = found.isLast();
-            } else {
-                isPartitionRead = true; // it cannot be read now; the next pass tries again
-            }
-            resume();
-        });
-        return true;
+        long inReach = writers.stream().filter(now::isReachable).count();
+        boolean isWorthATry =
+                inReach >= Math.min(writeQuorum, writers.size()) || (inReach > 0 && book.bytes() <= PARTLY_BYTES_MAX);
+        return isWorthATry ? HintPass.Scope.COUNTED : HintPass.Scope.NONE;
     }
 
-    private boolean isWorthATry(int next, ClusterView now) {
-        Placement placement = now.ring().placement(next);
-        int inReach = 0;
-        for (DiskId writer : placement.writers()) {
-            inReach += now.isReachable(writer) ? 1 : 0;
-        }
-        boolean isWorthWeakening = inReach >= writeQuorum && book.isAnyCounted(next);
-        return inReach == placement.writers().size()
-                || inReach > 0 && (book.bytes() <= PARTLY_BYTES_MAX || isWorthWeakening);
+    private static boolean doAllTakeWrites(ClusterView now, List<DiskId> writers) {
+        return writers.stream()
+                .allMatch(writer -> now.isReachable(writer) && now.disk(writer).takesWrites());
     }
 
     private void endPass() {
         if (!window.isIdle()) {
             return; // the end of the last delivery calls this again
         }
-        isPassing = false;
+        pass = null;
         restMillis = hasDelivered ? REST_MILLIS_MIN : Math.min(REST_MILLIS_MAX, restMillis * 2);
         nextPass = clock.monotonic().plusMillis(hasDelivered ? 0 : restMillis);
     }
@@ -235,6 +193,9 @@ public final class Handoff {
         long born = found.record().mark().born();
         Placement placement = now.placementOf(key);
         List<DiskId> writers = placement.writers();
+        if (HintBook.isWeak(found.record().mark()) && !doAllTakeWrites(now, writers)) {
+            return; // W owners have it, and it could not be dropped yet
+        }
         HintDelivery before = halfDelivered.get(key);
         HintDelivery delivery =
                 before != null && before.state().equals(state) ? before : new HintDelivery(state, writers);

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -72,6 +73,7 @@ public final class HintBook {
     private final long bytesMax;
     private final HintDrain drain;
     private final NavigableMap<Integer, Amount> amounts = new TreeMap<>();
+    private final CountedKeys counted = new CountedKeys();
     private final Set<Key> unread = new HashSet<>(); // counted though they could not be read
     private volatile Map<Integer, Amount> shown = Map.of(); // for other threads
     private long bytes;
@@ -112,6 +114,7 @@ public final class HintBook {
                 page.resumeAfter().ifPresent(last -> countBehind(span, last));
             } else { // begins again later: half a count is useless
                 amounts.clear();
+                counted.clear();
                 unread.clear();
                 drain.recount();
                 bytes = 0;
@@ -155,7 +158,7 @@ public final class HintBook {
         }
     }
 
-    private static boolean isWeak(Mark mark) {
+    static boolean isWeak(Mark mark) {
         return mark instanceof Mark.Hint hint && !hint.isCounted();
     }
 
@@ -194,6 +197,11 @@ public final class HintBook {
         bytes += more;
         weak += moreWeak;
         int partition = key.partition(partitions);
+        if (hints > moreWeak) {
+            counted.add(partition, key);
+        } else if (hints < moreWeak) {
+            counted.remove(partition, key);
+        }
         Amount before = amounts.get(partition);
         Amount after = (before == null ? new Amount(0, 0, 0, clock.monotonic()) : before).plus(hints, moreWeak, more);
         if (after.hints() == 0) {
@@ -283,6 +291,17 @@ public final class HintBook {
 
     void scan(int partition, @Nullable Key after, Storage.PageLimit limit, Consumer<Storage.Scan> then) {
         storage.scan(Table.HINTS, Span.of(partition, partitions), after, limit, then);
+    }
+
+    void read(Key key, Consumer<Storage.Lookup> then) {
+        storage.read(Table.HINTS, key, then);
+    }
+
+    /** The keys of the partition's COUNTED hints; empty if they have not all fitted into memory. */
+    Optional<List<Key>> countedKeys(int partition) {
+        Amount amount = amounts.get(partition);
+        return Optional.of(counted.of(partition))
+                .filter(keys -> amount == null || keys.size() == amount.hints() - amount.weak());
     }
 
     /** All owners hold {@code delivered}. The hint is dropped, unless it has changed meanwhile. */
