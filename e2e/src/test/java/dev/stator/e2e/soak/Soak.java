@@ -34,8 +34,9 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "",
-            "Memory limits and network cuts need root, and the cuts also unshare, ip and iptables. Without",
-            "them the run leaves these out, and says so. It needs about ten times --gigabytes of free disk.",
+            "Memory limits, equal shares of CPU and network cuts need root, and the cuts also unshare, ip and",
+            "iptables. Without them the run leaves these out, and says so. It needs about ten times",
+            "--gigabytes of free disk, and a machine that runs nothing else.",
             "The release is built from the git history, unless STATOR_SOAK_RELEASE names a built checkout.",
             "",
             "Each run has a directory in --dir with soak.svg, samples.csv, findings.txt, report.txt and logs.",
@@ -67,8 +68,11 @@ public final class Soak implements Callable<Integer> {
     @Option(names = "--gigabytes", paramLabel = "N", description = "The values that are loaded, of 4 KiB each.")
     private double gigabytes = 5;
 
-    @Option(names = "--rate", paramLabel = "N", description = "The operations of all clients in a second.")
-    private int rate = 300;
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "The operations of all clients in a second. The default takes about half of two cores.")
+    private int rate = 200;
 
     @Option(names = "--memory-mib", paramLabel = "N", description = "The limit of each node, with its page cache.")
     private int memoryMebibytes = 1024;

@@ -58,7 +58,7 @@ final class SoakRun extends WorkDirectory {
     private final Health health;
     private final Backups backups;
     private final KeySpace keys;
-    private final MemoryLimits limits;
+    private final ControlGroups limits;
     private final Traffic traffic = new Traffic();
     private final ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
     private final List<String> report = new ArrayList<>();
@@ -77,7 +77,7 @@ final class SoakRun extends WorkDirectory {
         this.health = new Health(stores, waiting, findings);
         this.backups = new Backups(stores.main(), path().resolve("backups"), findings);
         this.keys = new KeySpace(settings.data(), settings.requestsPerSecond());
-        this.limits = new MemoryLimits(settings.memoryBytes(), path().resolve("limits"));
+        this.limits = new ControlGroups(settings.memoryBytes(), path().resolve("limits"));
     }
 
     /** Returns the lines of the report so far. */
@@ -91,7 +91,7 @@ final class SoakRun extends WorkDirectory {
         if (keepsData) {
             keep();
         }
-        Future<?> limiting = limitMemory();
+        Future<?> limiting = limitNodes();
         stores.startReleased();
         Timeline timeline = new Timeline(stores, traffic, results, title());
         Future<?> sampling =
@@ -119,9 +119,9 @@ final class SoakRun extends WorkDirectory {
                 settings.seed());
     }
 
-    private Future<?> limitMemory() throws IOException {
+    private Future<?> limitNodes() throws IOException {
         if (!limits.arePossible()) {
-            note("only the heaps are limited, since a memory limit needs root and control groups");
+            note("only the heaps are limited, since memory limits and CPU shares need root and control groups");
             return new CompletableFuture<>();
         }
         return repeat(LIMIT_MILLIS, () -> {

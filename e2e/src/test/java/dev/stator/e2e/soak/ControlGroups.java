@@ -13,14 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Puts each process of a node into the control group of that node, soon after its start. */
-final class MemoryLimits {
+/** Puts each process of a node into the control groups of that node, soon after its start. */
+final class ControlGroups {
+    private record Groups(MemoryLimit memory, CpuShare cpu) {}
+
     private final long bytes;
     private final Path directory;
-    private final Map<String, MemoryLimit> groups = new HashMap<>();
+    private final Map<String, Groups> byNode = new HashMap<>();
     private final Set<Long> limited = new HashSet<>();
 
-    MemoryLimits(long bytes, Path directory) {
+    ControlGroups(long bytes, Path directory) {
         this.bytes = bytes;
         this.directory = directory;
     }
@@ -28,7 +30,7 @@ final class MemoryLimits {
     /** Returns whether this process may make such groups. */
     boolean arePossible() throws IOException {
         try {
-            group("probe");
+            of("probe");
             return true;
         } catch (JobFailure e) {
             return false;
@@ -38,9 +40,10 @@ final class MemoryLimits {
     synchronized void limit(List<Node> nodes) throws IOException {
         for (Node node : nodes) {
             if (node.pid() != 0 && limited.add(node.pid())) {
-                MemoryLimit group = group(node.name());
+                Groups groups = of(node.name());
                 try {
-                    group.add(node.pid());
+                    groups.memory().add(node.pid());
+                    groups.cpu().add(node.pid());
                 } catch (IOException e) {
                     if (Proc.usage(node.pid()).isPresent()) { // else it has ended meanwhile
                         throw e;
@@ -50,20 +53,22 @@ final class MemoryLimits {
         }
     }
 
-    private synchronized MemoryLimit group(String name) throws IOException {
-        MemoryLimit group = groups.get(name);
-        if (group == null) {
-            group = new MemoryLimit(Files.createDirectories(directory.resolve(name)));
-            groups.put(name, group);
-            group.create(bytes);
+    private synchronized Groups of(String node) throws IOException {
+        Groups groups = byNode.get(node);
+        if (groups == null) {
+            Path own = Files.createDirectories(directory.resolve(node));
+            groups = new Groups(new MemoryLimit(own), new CpuShare(own));
+            byNode.put(node, groups);
+            groups.memory().create(bytes);
         }
-        return group;
+        return groups;
     }
 
     /** Call it after the nodes have ended. */
     synchronized void delete() throws IOException {
-        for (MemoryLimit group : groups.values()) {
-            group.delete();
+        for (Groups groups : byNode.values()) {
+            groups.memory().delete();
+            groups.cpu().delete();
         }
     }
 }
