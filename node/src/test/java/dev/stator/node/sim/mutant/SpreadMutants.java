@@ -24,7 +24,7 @@ final class SpreadMutants {
                             "                sendAll(toSend);\n",
                             "                sendAll(toSend);\n                add(context.self());\n"),
             breaking("rule 9: also an ack that changed nothing waits", "coordinator's no-change ack before the fsync")
-                    .foundBy(96)
+                    .foundBy(109)
                     .in(
                             "coordinator/ReplicaWrites",
                             "records.sync(progress(toSend));",
