@@ -241,8 +241,19 @@ final class OperationContext {
 
     /** Are W nodes in reach now that could keep a write of the key? {@link #refusal} counts suspects too. */
     boolean reachesWriteQuorum(Key key) {
+        return inReach(key) >= settings.writeQuorum();
+    }
+
+    /** The refusal of a write whose questions too few nodes have answered, even if W seem to be in reach. */
+    WriteOutcome.Rejected tooFewAnswered(Key key) {
+        int required = settings.writeQuorum();
+        return new WriteOutcome.Rejected(
+                WriteOutcome.Why.TOO_FEW_STORES, Math.min(inReach(key), required - 1), required);
+    }
+
+    private int inReach(Key key) {
         Route route = route(key);
-        return usable(route, key, route.view()::isReachable) >= settings.writeQuorum();
+        return usable(route, key, route.view()::isReachable);
     }
 
     /**

@@ -208,7 +208,7 @@ final class WriteOperation {
 
                     @Override
                     public void staysCutOff() {
-                        end(context.rejected(WriteOutcome.Why.TOO_FEW_STORES), null);
+                        end(context.tooFewAnswered(key), null);
                     }
 
                     @Override
@@ -347,7 +347,7 @@ final class WriteOperation {
         if (mayBeApplied) { // an owner knew this write, and has forgotten it since
             end(context.indeterminate(0), null);
         } else if (attempt.askFirst() && !asked.isEnough()) {
-            end(context.rejected(WriteOutcome.Why.TOO_FEW_STORES), null);
+            end(context.tooFewAnswered(key), null);
         }
         return phase != Phase.ENDED;
     }

@@ -77,7 +77,7 @@ class WriteStoriesTest {
         List<WriteOutcome> put = story.node("B").start(put("s1"));
         story.pass(10_000);
 
-        assertThat(put).containsExactly(new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, 0, 2));
+        assertThat(put).containsExactly(new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, 1, 2));
         assertThat(story.node("B").stored().isAbsent()).isTrue();
     }
 
