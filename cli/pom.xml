@@ -122,7 +122,7 @@
                 </zip>
                 <tar destfile="${project.build.directory}/stator-${project.version}.tar.gz" compression="gzip" longfile="posix">
                   <tarfileset dir="${project.basedir}/.." includes="stator" filemode="755" prefix="stator-${project.version}"/>
-                  <tarfileset dir="${project.basedir}/.." includes="README.md,docs/**" prefix="stator-${project.version}"/>
+                  <tarfileset dir="${project.basedir}/.." includes="README.md,CONTRIBUTING.md,crds/**,docs/**" prefix="stator-${project.version}"/>
                   <tarfileset dir="${smaller}" prefix="stator-${project.version}/program/lib"/>
                   <tarfileset dir="${project.build.directory}" prefix="stator-${project.version}/program">
                     <include name="${project.build.finalName}.jar"/>
