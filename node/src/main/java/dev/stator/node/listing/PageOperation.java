@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  * Gathers one page of keys:
  *
  * <ol>
- *   <li>It asks for one stretch after the other, and adds their keys to the page.
+ *   <li>It asks for one stretch after the other, and adds their keys to the page. Tombstones count towards the
+ *       length of a stretch, so its least length doubles whenever a stretch has not filled the page.
  *   <li>The page ends at the limit of the query, at {@value #BYTES_MAX} bytes, or after {@value #PAGE_MILLIS} ms, or
  *       twice that time while it is empty. The next page begins behind the last key that was looked up.
  *   <li>If a stretch is unknown, the page ends before it. If it would be the first one, it is asked for again until the
@@ -47,6 +48,7 @@ final class PageOperation {
     private KeysOutcome failure = new ReadOutcome.Unavailable(WriteOutcome.Why.OVERLOADED);
     private KeysQuery.Place place;
     private Optional<String> incomplete = Optional.empty();
+    private int recordsMin = 1;
     private long bytes;
     private long heldBytes;
     private boolean comparesLeaves;
@@ -88,7 +90,7 @@ final class PageOperation {
         if (isEnded) {
             return;
         }
-        int wanted = Math.min(query.limit() - keys.size(), Reply.Page.RECORDS_MAX);
+        int wanted = Math.min(Math.max(recordsMin, query.limit() - keys.size()), Reply.Page.RECORDS_MAX);
         Stretch.Question question = new Stretch.Question(
                 place,
                 endPartition,
@@ -126,6 +128,7 @@ final class PageOperation {
                 || ports.clock().monotonic().isAfter(keys.isEmpty() ? endIfEmpty : end)) {
             end();
         } else {
+            recordsMin = Math.min(2 * recordsMin, Reply.Page.RECORDS_MAX);
             next();
         }
     }

@@ -8,6 +8,7 @@ import dev.stator.node.message.Fence;
 import dev.stator.node.message.KeysOutcome;
 import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.KeysRequest;
+import dev.stator.node.message.Message;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
@@ -66,6 +67,35 @@ class ListingStoriesTest {
             assertThat(keys(story.node(name).list(with("mi")))).as(name).containsExactly("milk");
             assertThat(keys(story.node(name).list(with("tea")))).as(name).isEmpty();
         }
+    }
+
+    @Test
+    void smallPagesPassManyTombstonesWithFewQuestions() {
+        List<String> live = List.of("milk", "tea", "bread");
+        live.forEach(key -> story.node("1").written(put(key, "v")));
+        for (int i = 0; i < 500; i++) {
+            story.node("1").written(put("gone" + i, "v"));
+            story.node("1").written(delete("gone" + i));
+        }
+        List<Message> questions = new ArrayList<>();
+        story.onTheWay(message -> {
+            if (message instanceof KeysRequest) {
+                questions.add(message);
+            }
+            return message;
+        });
+
+        List<String> listed = new ArrayList<>();
+        Optional<KeysQuery.Place> place = Optional.of(KeysQuery.Place.FIRST);
+        while (place.isPresent()) {
+            KeysOutcome page = story.node("1").list(new KeysQuery(Optional.empty(), place.get(), 1, false));
+            assertThat(keys(page)).hasSizeLessThanOrEqualTo(1);
+            listed.addAll(keys(page));
+            place = ((KeysOutcome.Page) page).next();
+        }
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(live);
+        assertThat(questions).hasSizeBetween(4, 50);
     }
 
     @Test
