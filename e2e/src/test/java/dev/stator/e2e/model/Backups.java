@@ -16,11 +16,14 @@ final class Backups {
             return base.filter(it -> it.equals(other) || it.needs(other)).isPresent();
         }
 
-        /** Keys that have expired are no loss, and new keys make up for none. */
+        /** Keys that are gone since they have expired do not count, and new keys make up for no loss. */
         boolean isMuchFullerThan(Snapshot later, Instant now) {
             Set<String> lost = snapshot.keysAt(now);
             lost.removeAll(later.entries().keySet());
-            return isMuch(lost.size(), snapshot.keysAt(now).size());
+            long kept = snapshot.entries().keySet().stream()
+                    .filter(later.entries()::containsKey)
+                    .count();
+            return isMuch(lost.size(), lost.size() + (int) kept);
         }
 
         int keys() {
