@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,10 +58,7 @@ class RollbackIT {
             assertThat(start.err()).contains("in doubt").contains("docs/OPERATIONS.md");
             assertIsQuarantined(cluster);
             Eventually.await("the advice of the node, which depends on the other owners")
-                    .until(() -> cluster.statusOf(BACK)
-                            .path("inDoubtAdvice")
-                            .asText()
-                            .contains("the other owners have every acknowledged write"));
+                    .until(() -> advice(cluster, BACK).contains("the other owners have every acknowledged write"));
             try (StatorClient alone = cluster.clientOf(cluster.node(BACK))) {
                 assertThat(alone.blocking().get(key(0))).isInstanceOf(ReadResult.Failed.class);
                 assertThat(alone.blocking().put(key(0), bytes("lost"))).isInstanceOf(WriteResult.NotApplied.class);
@@ -119,10 +118,14 @@ class RollbackIT {
             for (JsonNode node : cluster.status()) {
                 boolean isLast = node.path("name").asText().equals(last);
                 assertThat(node.path("state").asText()).isEqualTo(isLast ? "ready" : "in doubt");
-                if (!isLast) {
-                    assertThat(node.path("inDoubt").asText()).contains("accept that writes are lost");
-                }
             }
+            List<String> allAdvice = new CopyOnWriteArrayList<>();
+            Eventually.await("the advice of both quarantined nodes").until(() -> {
+                List<String> advice = List.of(advice(cluster, 0), advice(cluster, 1));
+                allAdvice.addAll(advice);
+                return advice.stream().allMatch(text -> text.contains("accept that writes are lost"));
+            });
+            assertThat(allAdvice).noneMatch(text -> text.contains("empty disk"));
             try (StatorClient again = cluster.client()) {
                 assertThat(again.blocking().get(key(0))).isInstanceOf(ReadResult.Failed.class);
                 for (Cluster.Node node : cluster.nodes()) {
@@ -139,6 +142,10 @@ class RollbackIT {
                 assertAll(again.blocking(), "again");
             }
         }
+    }
+
+    private static String advice(Cluster cluster, int node) throws IOException {
+        return cluster.statusOf(node).path("inDoubtAdvice").asText();
     }
 
     private static void assertIsQuarantined(Cluster cluster) throws IOException {

@@ -40,7 +40,6 @@ import dev.stator.node.system.SystemRandomness;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TlsContexts;
 import dev.stator.node.view.ClusterView;
-import dev.stator.node.view.MemberSeen;
 import dev.stator.node.wire.Internode;
 import dev.stator.node.wire.LocalNode;
 import dev.stator.node.wire.Transport;
@@ -57,7 +56,6 @@ import io.prometheus.client.hotspot.DefaultExports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +82,7 @@ final class Node {
     private static final long GRACE_MILLIS = 10_000;
     private static final long MIB = 1 << 20;
 
+    private final long startedMillis = System.currentTimeMillis();
     private final NodeConfig config;
     private final DataDirectory directory;
     private final LocalNode self;
@@ -391,12 +390,7 @@ final class Node {
 
     /** The advice for a quarantined node, which depends on the other members that it can reach. */
     private String advice(Optional<ClusterView> view) {
-        Set<DiskId> heard = new HashSet<>();
-        for (MemberSeen member : kernel.members()) {
-            if (member.record().isHeard()) {
-                heard.add(member.record().diskId());
-            }
-        }
+        Set<DiskId> heard = QuarantineAdvice.settled(kernel.members(), startedMillis, System.currentTimeMillis());
         return view.map(now -> QuarantineAdvice.of(now, heard, config.settings().writeQuorum())
                         .text())
                 .orElse(QuarantineAdvice.LATER);

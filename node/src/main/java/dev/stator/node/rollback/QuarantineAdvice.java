@@ -3,9 +3,12 @@ package dev.stator.node.rollback;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
+import dev.stator.node.view.MemberSeen;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
+import java.util.Collection;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What should become of a quarantined node (PROTOCOL rule 20), by the state of the other owners of its partitions.
@@ -28,8 +31,20 @@ public record QuarantineAdvice(Action then, int missing) {
 
     public static final String LATER = "some other owners have not reported yet: check again in 30 seconds";
 
+    /** Another rolled-back node seems well until it is found out, and until gossip has replaced its former record. */
+    private static final long SETTLED_MILLIS = 15_000;
+
+    /** Returns the members of which this process has had the same news for long enough. Times are wall times. */
+    public static Set<DiskId> settled(Collection<MemberSeen> members, long startedMillis, long nowMillis) {
+        return members.stream()
+                .filter(member -> member.record().isHeard())
+                .filter(member -> nowMillis - member.sinceMillis().orElse(startedMillis) >= SETTLED_MILLIS)
+                .map(member -> member.record().diskId())
+                .collect(Collectors.toSet());
+    }
+
     /**
-     * @param heard the nodes heard since this process began
+     * @param heard the nodes that are {@link #settled}
      * @param writeQuorum W: at least so many nodes had each acknowledged write
      */
     public static QuarantineAdvice of(ClusterView view, Set<DiskId> heard, int writeQuorum) {

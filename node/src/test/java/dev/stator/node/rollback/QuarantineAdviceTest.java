@@ -3,8 +3,13 @@ package dev.stator.node.rollback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.DiskState;
+import dev.stator.node.message.Generation;
+import dev.stator.node.message.MemberRecord;
+import dev.stator.node.message.Profile;
+import dev.stator.node.message.RingVersion;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
+import dev.stator.node.view.MemberSeen;
 import dev.stator.node.view.Standing;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
@@ -14,6 +19,7 @@ import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +88,24 @@ class QuarantineAdviceTest {
                         .then())
                 .isEqualTo(QuarantineAdvice.Action.MAKE_NEW);
         assertThat(QuarantineAdvice.of(view, Set.of(), 1).then()).isEqualTo(QuarantineAdvice.Action.WAIT_FOR_HUMAN);
+    }
+
+    @Test
+    void newsOfAMemberCountsOnlyAfterAWhile() {
+        List<MemberSeen> members = List.of(
+                seen(2, new Generation(1, 1), OptionalLong.empty()),
+                seen(3, new Generation(2, 1), OptionalLong.of(160_000)),
+                seen(4, Generation.UNKNOWN, OptionalLong.empty()));
+
+        assertThat(QuarantineAdvice.settled(members.subList(0, 1), 100_000, 105_000))
+                .isEmpty();
+        assertThat(QuarantineAdvice.settled(members, 100_000, 165_000)).containsOnly(diskId(2));
+        assertThat(QuarantineAdvice.settled(members, 100_000, 175_000)).containsOnly(diskId(2), diskId(3));
+    }
+
+    private static MemberSeen seen(int node, Generation generation, OptionalLong sinceMillis) {
+        Profile profile = new Profile(new Endpoint("localhost", 1, 2), DiskState.OK);
+        return new MemberSeen(MemberRecord.born(diskId(node), generation, profile, RingVersion.NONE), sinceMillis);
     }
 
     private static ClusterView view(List<Integer> disks, Standing standing) {
