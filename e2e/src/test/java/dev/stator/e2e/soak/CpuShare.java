@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * A control group that gets as much CPU as any other when the machine has too little, as a pod with a CPU request does.
- * Without it, Linux divides the CPU among sessions. Each store is one, so a starting node of the linked store would take
- * as much as all five nodes of the main store.
+ * Without it, Linux divides the CPU among the sessions of {@code setsid}. Each store has one, so a starting node of the
+ * linked store would take as much as all five nodes of the main store.
  *
  * <p>Only version 1 of control groups needs it. In version 2, the group of a {@link MemoryLimit} has such a share.
  */

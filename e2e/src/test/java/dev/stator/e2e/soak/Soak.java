@@ -68,10 +68,7 @@ public final class Soak implements Callable<Integer> {
     @Option(names = "--gigabytes", paramLabel = "N", description = "The values that are loaded, of 4 KiB each.")
     private double gigabytes = 5;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "N",
-            description = "The operations of all clients in a second. The default takes about half of two cores.")
+    @Option(names = "--rate", paramLabel = "N", description = "The operations of all clients in a second.")
     private int rate = 200;
 
     @Option(names = "--memory-mib", paramLabel = "N", description = "The limit of each node, with its page cache.")

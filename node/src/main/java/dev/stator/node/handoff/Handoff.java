@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Dynamo §4.6). {@code Shard} starts it, and a timer on the shard's loop drives it:
  *
  * <ol>
- *   <li>Each {@link HintPass} goes through the partitions with hints. While an owner is out of reach or full, it takes
- *       only the COUNTED ones, so the work follows the rate of writes and not the length of the outage.
+ *   <li>Each {@link HintPass} goes through the partitions with hints. While an owner is out of reach or full, it
+ *       takes only the COUNTED ones, so the work follows the rate of writes and not the length of the outage.
  *   <li>Each hint is sent, whole, to every present owner that is in reach and not known to hold it, as a replica write
  *       under the present fence. {@link ReplayWindow} limits how many are under way.
  *   <li>A hint is dropped when all owners hold it durably and it has not changed meanwhile. Once W owners hold it, it

@@ -93,8 +93,8 @@ record BlobPolicy(
     }
 
     /**
-     * How soon to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage, 4
-     * times with a tenth, and 9 times with a twentieth. So garbage may stay while the disk has room.
+     * How soon to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage,
+     * 4 times with a tenth, and 9 times with a twentieth. So garbage may stay while the disk has room.
      *
      * <p>RocksDB counts a blob as garbage only when the key that overwrites it has reached its level. So each key in
      * the upper levels counts as an overwrite here, up to as much garbage as is known. A store that only grows has
