@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.admin.PodNodes;
 import dev.stator.operator.fake.FakeCluster;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.client.dsl.Resource;
+import dev.stator.testkit.Eventually;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LeadershipTest {
@@ -27,21 +25,20 @@ class LeadershipTest {
             Operator operator = OperatorMain.operator(cluster.api(), Duration.ofSeconds(10), Optional.of(leadership));
             OperatorMain.register(operator, config, cluster.api(), nodes);
             operator.start();
-            lease(cluster)
-                    .waitUntilCondition(
-                            lease -> lease != null
-                                    && "stator-operator-1"
-                                            .equals(lease.getSpec().getHolderIdentity()),
-                            60,
-                            TimeUnit.SECONDS);
+            Eventually.await("the operator's lease")
+                    .pollInSameThread()
+                    .until(() -> holder(cluster), "stator-operator-1"::equals);
 
             leadership.end(operator);
 
-            assertThat(lease(cluster).get().getSpec().getHolderIdentity()).isNullOrEmpty();
+            assertThat(holder(cluster)).isEmpty();
         }
     }
 
-    private static Resource<Lease> lease(FakeCluster cluster) {
-        return cluster.api().leases().withName("stator-operator");
+    private static String holder(FakeCluster cluster) {
+        return Optional.ofNullable(
+                        cluster.api().leases().withName("stator-operator").get())
+                .map(lease -> lease.getSpec().getHolderIdentity())
+                .orElse("");
     }
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,9 +89,9 @@ class OperatorStartTest {
     }
 
     private void awaitStatus() {
-        cluster.api()
-                .resource(cluster.store())
-                .waitUntilCondition(store -> store != null && store.getStatus() != null, 60, TimeUnit.SECONDS);
+        Eventually.await("a status of the store")
+                .pollInSameThread()
+                .until(() -> cluster.store().getStatus() != null);
     }
 
     private Operator operator(String namespaces) throws OperatorConfig.InvalidException {

@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
@@ -80,7 +81,10 @@ public final class FakeCluster implements AutoCloseable {
         this(false);
     }
 
-    /** Returns a cluster for tests that run the operator's framework. */
+    /**
+     * Returns a cluster for tests that run the operator's framework. The test itself should poll, since the server can
+     * block for a minute if a watch closes while it sends an event.
+     */
     public static FakeCluster withWatches() {
         return new FakeCluster(true);
     }
@@ -384,6 +388,11 @@ public final class FakeCluster implements AutoCloseable {
             server.destroy();
         } catch (RejectedExecutionException e) {
             // The server has ended before it could wait for its own end.
+        } catch (IllegalStateException e) {
+            // A watch of the operator closed while the server sent an event. The server then closes a minute later.
+            if (!(e.getCause() instanceof TimeoutException)) {
+                throw e;
+            }
         }
     }
 }
