@@ -56,6 +56,13 @@ class DecisionsTest {
     }
 
     @Test
+    void storeMustPurgeOnceTheSessionsHurryItsPasses() {
+        assertThat(SETTINGS.hasPurgedTooFew(0.4, 100_000)).isTrue();
+        assertThat(SETTINGS.hasPurgedTooFew(0.6, 100_000)).isFalse();
+        assertThat(SETTINGS.hasPurgedTooFew(0, 50_000)).isFalse();
+    }
+
+    @Test
     void changedByteAndValueOfAnotherKeyWereNeverWritten() {
         KnownKey key = new KnownKey(Family.HOT, 1, SETTINGS.data());
         byte[] changed = key.value(1);

@@ -27,6 +27,12 @@ record Settings(
     /** In a shorter run, caches are still filling and the first purges are due when it ends. */
     private static final Duration LENGTH_TO_LEVEL_OFF = Duration.ofHours(1);
 
+    /** A node hurries its pass once 1/32 of its data is due, and about half of the sessions leave a value. */
+    private static final int KEYS_PER_SESSION_TO_HURRY = 16;
+
+    /** A purge takes two passes, and each move of a partition begins it again. So some old keys are always left. */
+    private static final double PURGED_SHARE_MIN = 0.5;
+
     Settings {
         require(length.toMinutes() >= 1 && length.toMinutes() <= 1_440, "--minutes must be 1 to 1440");
         require(gigabytes >= 0.01 && gigabytes <= 100, "--gigabytes must be 0.01 to 100");
@@ -78,5 +84,13 @@ record Settings(
 
     boolean mustLevelOff() {
         return length.compareTo(LENGTH_TO_LEVEL_OFF) >= 0;
+    }
+
+    /**
+     * Judges the share of the first third of the sessions that a store has purged. With few sessions, its passes may
+     * take longer than the run.
+     */
+    boolean hasPurgedTooFew(double share, long sessions) {
+        return mustLevelOff() && sessions * KEYS_PER_SESSION_TO_HURRY >= data().keys() && share < PURGED_SHARE_MIN;
     }
 }

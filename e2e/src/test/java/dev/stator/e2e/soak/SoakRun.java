@@ -46,9 +46,6 @@ final class SoakRun extends WorkDirectory {
     /** A link that is in step has delivered every write that is older than this. */
     private static final Duration LAG_MAX = Duration.ofSeconds(10);
 
-    /** The sessions of the first third have ended at least 40 minutes before a run is judged by this. */
-    private static final double PURGED_SHARE_MIN = 0.9;
-
     private final Settings settings;
     private final Path results;
     private final boolean keepsData;
@@ -225,7 +222,7 @@ final class SoakRun extends WorkDirectory {
             String sentence =
                     name + " has purged " + Math.round(100 * purged) + " % of the first third of the sessions";
             note(sentence);
-            if (settings.mustLevelOff() && purged < PURGED_SHARE_MIN) {
+            if (settings.hasPurgedTooFew(purged, keys.count(Family.SESSION))) {
                 findings.add(Finding.GROWTH, name, sentence);
             }
         }
