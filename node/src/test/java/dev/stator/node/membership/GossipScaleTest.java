@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * How gossip behaves as clusters grow: rounds until all members have a new epoch, false accusations, and bytes. {@code
- * -Dgossip.members=10000} measures a large cluster, and needs {@code -Dtest.jvm=-Xmx12g}.
+ * -Dgossip.members=10000} measures a large cluster, and needs {@code -Dtest.jvm=-Xmx12g -Dtest.seconds=20000
+ * -Dtest.compiler=4}.
  */
 class GossipScaleTest {
     private static final int MEMBERS = Integer.getInteger("gossip.members", TestProfile.size(40, 100));
