@@ -9,6 +9,7 @@ import dev.stator.testkit.Eventually;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -27,18 +28,18 @@ class LeadershipTest {
             operator.start();
             Eventually.await("the operator's lease")
                     .pollInSameThread()
-                    .until(() -> holder(cluster), "stator-operator-1"::equals);
+                    .until(() -> holder(cluster), Optional.of("stator-operator-1")::equals);
 
             leadership.end(operator);
 
-            assertThat(holder(cluster)).isEmpty();
+            assertThat(holder(cluster)).contains("");
         }
     }
 
-    private static String holder(FakeCluster cluster) {
+    /** Returns empty without a lease, and an empty name for a lease that nobody holds. */
+    private static Optional<String> holder(FakeCluster cluster) {
         return Optional.ofNullable(
                         cluster.api().leases().withName("stator-operator").get())
-                .map(lease -> lease.getSpec().getHolderIdentity())
-                .orElse("");
+                .map(lease -> Objects.requireNonNullElse(lease.getSpec().getHolderIdentity(), ""));
     }
 }

@@ -30,7 +30,7 @@ record Settings(
     /** A node hurries its pass once 1/32 of its data is due, and about half of the sessions leave a value. */
     private static final int KEYS_PER_SESSION_TO_HURRY = 16;
 
-    /** A purge takes two passes, and each move of a partition begins it again. So some old keys are always left. */
+    /** A purge takes two passes, and each move of a partition begins it again. So some old keys may be left. */
     private static final double PURGED_SHARE_MIN = 0.5;
 
     Settings {
