@@ -18,8 +18,11 @@ public interface BackgroundBudget {
     /** The latency of users' requests above which background work always slows down. */
     long targetNanos();
 
-    /** Takes the number of users' requests that have ended since the last call, and how many of them were slow. */
-    void observed(int requests, int slow);
+    /**
+     * Takes the number of users' requests that have ended since the last call, how many of them were slow, and how many
+     * of those were very slow.
+     */
+    void observed(int requests, int slow, int verySlow);
 
     /** Pays for a step of work. Returns how many milliseconds its job must pause, which is a second at most. */
     long spend(long bytes);
@@ -36,6 +39,9 @@ public interface BackgroundBudget {
 
     /** Were too many requests slow a moment ago? */
     boolean isBusy();
+
+    /** Were too many requests very slow in the last seconds, so that some may reach their timeout? */
+    boolean isOverloaded();
 
     /** Is there so little background work that the latency of users is their own? */
     boolean isQuiet();

@@ -8,6 +8,8 @@ import java.util.OptionalLong;
  *
  * <p>A move has a share of the time instead, since an overloaded store needs its new node, and a missing replica
  * matters more than latency. While users wait too long, a move pauses after each step for as long as the step took.
+ * While they are very slow, which is {@value #VERY_SLOW_TARGETS} times the target, the pause is {@value
+ * #OVERLOADED_PAUSE_FACTOR} times as long, since they may otherwise reach their timeout.
  *
  * <p>A request is slow if it takes longer than the target, or clearly longer than the p99 without background work. The
  * target also says what is clearly longer: a target of 50 ms allows 50 % more, and one of 500 ms 500 %. One loop.
@@ -18,6 +20,8 @@ public final class BackgroundPace {
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final int MOVE_PAGE_BYTES_BESIDE_USERS = 256 << 10;
     private static final long MOVE_PAUSE_MILLIS_MAX = 1_000;
+    private static final int VERY_SLOW_TARGETS = 10;
+    private static final int OVERLOADED_PAUSE_FACTOR = 15;
     private static final int PAGES_PER_SECOND = 100;
     private static final long REPORT_NANOS = 50_000_000;
     private static final long SLACK_NANOS_MIN = 1_000_000;
@@ -32,6 +36,7 @@ public final class BackgroundPace {
     private OptionalLong reportedAt = OptionalLong.empty();
     private int requests;
     private int slow;
+    private int verySlow;
 
     public BackgroundPace(Timers timers, BackgroundBudget budget) {
         this.timers = timers;
@@ -43,6 +48,7 @@ public final class BackgroundPace {
     public void served(long nanos, long nowNanos) {
         requests++;
         slow += nanos > slowNanos ? 1 : 0;
+        verySlow += nanos > VERY_SLOW_TARGETS * budget.targetNanos() ? 1 : 0;
         if (isQuiet) {
             usual.add(nanos);
         }
@@ -53,9 +59,10 @@ public final class BackgroundPace {
     }
 
     private void report() {
-        budget.observed(requests, slow);
+        budget.observed(requests, slow, verySlow);
         requests = 0;
         slow = 0;
+        verySlow = 0;
         isQuiet = budget.isQuiet();
         long target = budget.targetNanos();
         long p99 = usual.nanos().orElse(target);
@@ -91,7 +98,8 @@ public final class BackgroundPace {
     /** Runs the next step of a move. The last one had these records and bytes, and took {@code tookNanos}. */
     public void nextOfMove(int records, long bytes, long tookNanos, Runnable step) {
         budget.count(BackgroundBudget.cost(records, bytes));
-        timers.after(isBusy() ? Math.min(MOVE_PAUSE_MILLIS_MAX, tookNanos / 1_000_000) : 0, step);
+        int factor = budget.isOverloaded() ? OVERLOADED_PAUSE_FACTOR : isBusy() ? 1 : 0;
+        timers.after(Math.min(MOVE_PAUSE_MILLIS_MAX, factor * tookNanos / 1_000_000), step);
     }
 
     /** Runs a step that costs the budget nothing after other work, and a little later while users wait. */

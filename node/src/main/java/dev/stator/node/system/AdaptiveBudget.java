@@ -11,11 +11,15 @@ import dev.stator.node.port.Clock;
  *   <li>Otherwise it grows by a tenth, as long as background work uses it.
  *   <li>It never falls below a floor, so every job ends.
  *   <li>A second after the last request there is no limit.
+ *   <li>If more than one request in a hundred was very slow, the node is overloaded for two seconds.
  * </ol>
  */
 public final class AdaptiveBudget implements BackgroundBudget {
     private static final long WINDOW_MILLIS = 250;
     private static final long SECOND_NANOS = 1_000_000_000;
+    /** Longer than a window, since a node learns of a slow request only when that has ended. */
+    private static final long OVERLOADED_NANOS = 2 * SECOND_NANOS;
+
     private static final long FLOOR_BYTES_PER_SHARD = 512 << 10;
     /** Work that begins beside users begins at so many times the floor. */
     private static final int FLOORS_AT_FIRST = 2;
@@ -26,9 +30,11 @@ public final class AdaptiveBudget implements BackgroundBudget {
     private long rateBytes;
     private long usedUntil;
     private long paidUntil;
+    private long overloadedUntil;
     private long windowBegan;
     private long requests;
     private long slow;
+    private long verySlow;
     private long spentBytes;
     private boolean isBusy;
     private boolean isQuiet = true;
@@ -40,6 +46,7 @@ public final class AdaptiveBudget implements BackgroundBudget {
         this.windowBegan = clock.monotonic().nanos();
         this.usedUntil = windowBegan;
         this.paidUntil = windowBegan;
+        this.overloadedUntil = windowBegan;
         target(targetP99Millis);
     }
 
@@ -54,18 +61,22 @@ public final class AdaptiveBudget implements BackgroundBudget {
     }
 
     @Override
-    public synchronized void observed(int moreRequests, int moreSlow) {
+    public synchronized void observed(int moreRequests, int moreSlow, int moreVerySlow) {
         long now = clock.monotonic().nanos();
         usedUntil = now + SECOND_NANOS;
         requests += moreRequests;
         slow += moreSlow;
+        verySlow += moreVerySlow;
         if (now - windowBegan >= WINDOW_MILLIS * 1_000_000) {
-            endWindow((long) ((double) spentBytes * SECOND_NANOS / (now - windowBegan)));
-            windowBegan = now;
+            endWindow(now);
         }
     }
 
-    private void endWindow(long spentPerSecond) {
+    private void endWindow(long now) {
+        long spentPerSecond = (long) ((double) spentBytes * SECOND_NANOS / (now - windowBegan));
+        if (100 * verySlow > requests) {
+            overloadedUntil = now + OVERLOADED_NANOS;
+        }
         isBusy = 100 * slow > requests;
         isQuiet = spentPerSecond <= floorBytes * 3 / 2;
         if (isBusy) {
@@ -75,8 +86,10 @@ public final class AdaptiveBudget implements BackgroundBudget {
         } else {
             rateBytes = Math.max(FLOORS_AT_FIRST * floorBytes, rateBytes - rateBytes / 20);
         }
+        windowBegan = now;
         requests = 0;
         slow = 0;
+        verySlow = 0;
         spentBytes = 0;
     }
 
@@ -109,6 +122,11 @@ public final class AdaptiveBudget implements BackgroundBudget {
     @Override
     public synchronized boolean isBusy() {
         return isBusy && hasUsers(clock.monotonic().nanos());
+    }
+
+    @Override
+    public synchronized boolean isOverloaded() {
+        return overloadedUntil - clock.monotonic().nanos() > 0;
     }
 
     @Override

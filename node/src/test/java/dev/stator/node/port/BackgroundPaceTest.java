@@ -61,6 +61,32 @@ class BackgroundPaceTest {
     }
 
     @Test
+    void moveWorksASixteenthOfTheTimeUntilRequestsAreNoLongerVerySlow() {
+        BackgroundPace pace = pace(50);
+        serve(pace, 1, 600 * MILLIS, 600 * MILLIS);
+        move(pace);
+
+        serve(pace, 16, 600 * MILLIS, 600 * MILLIS);
+        assertThat(bytes).isBetween(99 * MIB, 101 * MIB);
+
+        serve(pace, 3, 80 * MILLIS, 80 * MILLIS);
+        bytes = 0;
+        serve(pace, 10, 80 * MILLIS, 80 * MILLIS);
+        assertThat(bytes / 10).isBetween(49 * MIB, 51 * MIB);
+    }
+
+    @Test
+    void higherTargetLetsAMoveWorkHalfOfTheTimeBesideVerySlowRequests() {
+        BackgroundPace pace = pace(500);
+        serve(pace, 1, 600 * MILLIS, 600 * MILLIS);
+        move(pace);
+
+        serve(pace, 10, 600 * MILLIS, 600 * MILLIS);
+
+        assertThat(bytes / 10).isBetween(49 * MIB, 51 * MIB);
+    }
+
+    @Test
     void moveDoesNotPauseWhileRequestsAreFast() {
         BackgroundPace pace = pace(50);
         serve(pace, 1, 4 * MILLIS, 4 * MILLIS);

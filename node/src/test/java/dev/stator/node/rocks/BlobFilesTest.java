@@ -110,7 +110,7 @@ class BlobFilesTest extends OpenEngine {
     @Test
     void littleGarbageIsCollectedBesideUsersWhoDoNotWait() throws IOException {
         BackgroundBudget budget = new AdaptiveBudget(new ManualTime(), 1, 50);
-        budget.observed(100, 0);
+        budget.observed(100, 0, 0);
         engine.pace(budget);
         shrinkEvery(8);
 
@@ -143,7 +143,7 @@ class BlobFilesTest extends OpenEngine {
     private static BackgroundBudget busyBudget(ManualTime time) {
         BackgroundBudget budget = new AdaptiveBudget(time, 1, 50);
         time.passMillis(1_000);
-        budget.observed(100, 100);
+        budget.observed(100, 100, 0);
         return budget;
     }
 

@@ -25,7 +25,7 @@ class UrgencyTest {
         BackgroundBudget users = new AdaptiveBudget(time, 1, 50);
         time.passMillis(1_000);
         if (requests > 0) {
-            users.observed(requests, slow);
+            users.observed(requests, slow, 0);
         }
 
         assertThat(urgency.yieldsTo(users, 100, restedNanos)).isEqualTo(yields);
