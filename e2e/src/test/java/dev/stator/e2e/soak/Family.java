@@ -23,16 +23,16 @@ import java.util.stream.Stream;
 /** The kinds of keys, each with its share of the requests and the weights of its operations. */
 enum Family {
     /** The loaded keys, which hold nearly all data. */
-    LOADED("key-", 40, Map.of(GET, 40, PUT, 38, UPDATE, 10, PUT_FOR_A_DAY, 4, TOUCH, 4, DELETE, 4)),
+    LOADED("key-", 30, Map.of(GET, 40, PUT, 38, UPDATE, 10, PUT_FOR_A_DAY, 4, TOUCH, 4, DELETE, 4)),
 
     /** A few keys that are written during every fault, and by every process of their owners. */
     HOT("hot-", 5, Map.of(GET, 30, PUT, 20, UPDATE, 25, PUT_WITH_TTL, 10, TOUCH, 5, DELETE, 5, DELETE_SEEN, 5)),
 
     /** Objects, of which some fields expire. */
-    CART("cart-", 25, Map.of(GET, 35, PATCH, 50, TOUCH, 10, DELETE, 3, DELETE_SEEN, 2)),
+    CART("cart-", 15, Map.of(GET, 35, PATCH, 50, TOUCH, 10, DELETE, 3, DELETE_SEEN, 2)),
 
     /** Keys that are used for half a minute and never again, so that only a purge frees their space. */
-    SESSION("session-", 30, Map.of(GET, 25, PUT_WITH_TTL, 45, TOUCH, 20, DELETE, 6, DELETE_SEEN, 4));
+    SESSION("session-", 50, Map.of(GET, 25, PUT_WITH_TTL, 45, TOUCH, 20, DELETE, 6, DELETE_SEEN, 4));
 
     private static final int DIGITS = 10;
 

@@ -69,7 +69,7 @@ public final class Soak implements Callable<Integer> {
     private double gigabytes = 5;
 
     @Option(names = "--rate", paramLabel = "N", description = "The operations of all clients in a second.")
-    private int rate = 200;
+    private int rate = 120;
 
     @Option(names = "--memory-mib", paramLabel = "N", description = "The limit of each node, with its page cache.")
     private int memoryMebibytes = 1024;
