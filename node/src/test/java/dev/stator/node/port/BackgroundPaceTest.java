@@ -51,13 +51,7 @@ class BackgroundPaceTest {
 
     @Test
     void moveWorksHalfOfTheTimeWhileAllRequestsAreSlow() {
-        BackgroundPace pace = pace(50);
-        serve(pace, 1, 80 * MILLIS, 80 * MILLIS);
-        move(pace);
-
-        serve(pace, 10, 80 * MILLIS, 80 * MILLIS);
-
-        assertThat(bytes / 10).isBetween(49 * MIB, 51 * MIB);
+        assertThat(movedPerSecond(pace(50), 80 * MILLIS)).isBetween(49 * MIB, 51 * MIB);
     }
 
     @Test
@@ -77,24 +71,12 @@ class BackgroundPaceTest {
 
     @Test
     void higherTargetLetsAMoveWorkHalfOfTheTimeBesideVerySlowRequests() {
-        BackgroundPace pace = pace(500);
-        serve(pace, 1, 600 * MILLIS, 600 * MILLIS);
-        move(pace);
-
-        serve(pace, 10, 600 * MILLIS, 600 * MILLIS);
-
-        assertThat(bytes / 10).isBetween(49 * MIB, 51 * MIB);
+        assertThat(movedPerSecond(pace(500), 600 * MILLIS)).isBetween(49 * MIB, 51 * MIB);
     }
 
     @Test
     void moveDoesNotPauseWhileRequestsAreFast() {
-        BackgroundPace pace = pace(50);
-        serve(pace, 1, 4 * MILLIS, 4 * MILLIS);
-        move(pace);
-
-        serve(pace, 10, 4 * MILLIS, 4 * MILLIS);
-
-        assertThat(bytes / 10).isBetween(99 * MIB, 101 * MIB);
+        assertThat(movedPerSecond(pace(50), 4 * MILLIS)).isBetween(99 * MIB, 101 * MIB);
     }
 
     @Test
@@ -107,6 +89,13 @@ class BackgroundPaceTest {
         time.passMillis(1);
 
         assertThat(bytes).isEqualTo(1);
+    }
+
+    private long movedPerSecond(BackgroundPace pace, long latencyNanos) {
+        serve(pace, 1, latencyNanos, latencyNanos);
+        move(pace);
+        serve(pace, 10, latencyNanos, latencyNanos);
+        return bytes / 10;
     }
 
     /** Moves 1 MiB in each step of 10 ms. */
