@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -95,6 +96,7 @@ public final class HttpServer {
     private final Router router;
     private final ExchangeHandler.Budgets budgets;
     private final int maxValueBytes;
+    private final Isolation isolation;
     private final DateLine date = new DateLine();
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel listener;
@@ -118,6 +120,8 @@ public final class HttpServer {
         this.maxValueBytes = store.maxValueBytes();
         this.telemetry = telemetry;
         this.budgets = limits.budgets(telemetry);
+        int quorum = Math.max(store.settings().readQuorum(), store.settings().writeQuorum());
+        this.isolation = new Isolation(view, quorum, System::nanoTime);
         ContextToken tokens = new ContextToken(store.settings().clusterId(), gateway::linkedClusterIds);
         KeyResource keys = new KeyResource(gateway, tokens, telemetry, maxValueBytes);
         this.router = new Router(
@@ -232,7 +236,8 @@ public final class HttpServer {
         }
 
         private ExchangeHandler exchange(boolean isStream, Function<Channel, Supplier<Requester>> clients) {
-            return new ExchangeHandler(router, budgets, maxValueBytes, isStream, () -> isLeaving, date, clients);
+            BooleanSupplier prefersClose = () -> isLeaving || isolation.closesConnection();
+            return new ExchangeHandler(router, budgets, maxValueBytes, isStream, prefersClose, date, clients);
         }
 
         /** Clients give up their connections to a node that was paused or slow, which is worth no warning. */

@@ -64,7 +64,7 @@ public final class ExchangeHandler extends ChannelInboundHandlerAdapter {
     private final Budgets budgets;
     private final int maxValueBytes;
     private final boolean isHttp2;
-    private final BooleanSupplier isLeaving;
+    private final BooleanSupplier prefersClose;
     private final AnswerWriter writer;
     private final Function<Channel, Supplier<Requester>> clients;
     private final Deque<Incoming> waiting = new ArrayDeque<>(2);
@@ -83,20 +83,20 @@ public final class ExchangeHandler extends ChannelInboundHandlerAdapter {
      */
     public record Budgets(BodyBudget bodies, BodyBudget answers, long unreadMillis, Telemetry telemetry) {}
 
-    /** @param isLeaving whether the node is about to stop, so that each answer ends its connection */
+    /** @param prefersClose whether an answer is to end its HTTP/1.1 connection, so that the client tries another node */
     public ExchangeHandler(
             Resources resources,
             Budgets budgets,
             int maxValueBytes,
             boolean isHttp2,
-            BooleanSupplier isLeaving,
+            BooleanSupplier prefersClose,
             DateLine date,
             Function<Channel, Supplier<Requester>> clients) {
         this.resources = resources;
         this.budgets = budgets;
         this.maxValueBytes = maxValueBytes;
         this.isHttp2 = isHttp2;
-        this.isLeaving = isLeaving;
+        this.prefersClose = prefersClose;
         this.clients = clients;
         this.writer = new AnswerWriter(budgets, date, this::handleNext);
     }
@@ -301,7 +301,7 @@ public final class ExchangeHandler extends ChannelInboundHandlerAdapter {
         boolean nothingFollows = gathering == null && waiting.isEmpty(); // otherwise a close would lose a request
         boolean isLast = !isHttp2
                 && (isClosing && waiting.isEmpty()
-                        || isLeaving.getAsBoolean() && nothingFollows
+                        || nothingFollows && prefersClose.getAsBoolean()
                         || !HttpUtil.isKeepAlive(request.head()));
         if (isLast) {
             isEnded = true;
