@@ -11,7 +11,8 @@ import java.util.random.RandomGenerator;
  *   <li>A node's answer other than 5xx is final, and so is a gateway's 4xx other than 408 and 429.
  *   <li>After a failed connection, the next node is tried at once, until all nodes were tried; then after a pause. The
  *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection, and
- *       so does one that finds the attempt's deadline passed.
+ *       so does one that finds the attempt's deadline passed. One that reaches too few replicas does until all
+ *       nodes were tried.
  *   <li>So does a 2xx or 3xx that no node has given, such as a maintenance page. If no node has ever answered, the
  *       address is more likely wrong, and the request ends once all endpoints were tried.
  *   <li>After another error or no answer, the next attempt follows after a pause, if the budget allows it.
@@ -200,6 +201,8 @@ final class Attempts {
             return outage.hasNodeAnswered() || made < nodes ? elsewhere(now) : end();
         } else if (ProblemReader.saysNotReady(answer) || ProblemReader.saysLate(answer)) {
             return elsewhere(now);
+        } else if (ProblemReader.saysTooFewReplicas(answer) && mayReachUntriedNode()) {
+            return elsewhere(now);
         }
         return retry(Math.max(nextPause(), made < nodes ? 0 : told), isPaced, now);
     }
@@ -210,9 +213,13 @@ final class Attempts {
         patientSince = failure.isRateLimit() ? outageBegin : Math.min(patientSince, outageBegin);
     }
 
-    /** One address may lead to several nodes, so even a single one is tried twice. */
     private Verdict elsewhere(long now) {
-        return retry(made < Math.max(2, nodes) ? 0 : Math.max(nextPause(), last.notBefore() - now), true, now);
+        return retry(mayReachUntriedNode() ? 0 : Math.max(nextPause(), last.notBefore() - now), true, now);
+    }
+
+    /** One address may lead to several nodes, so even a single one is tried twice. */
+    private boolean mayReachUntriedNode() {
+        return made < Math.max(2, nodes);
     }
 
     private Verdict retry(long delay, boolean isFree, long now) {

@@ -166,10 +166,10 @@ final class Batcher {
             });
         }
 
-        /** The node may have gone down while the operations waited. */
+        /** The node may have failed while the operations waited. */
         private Address first(Query query) {
             Routing routing = calls.nodes().routing();
-            return routing.isDown(node) ? routing.choose(query.key(), List.of()) : node;
+            return routing.isDown(node) || routing.isAvoided(node) ? routing.choose(query.key(), List.of()) : node;
         }
 
         private List<Operation> nextBatch() {
@@ -356,6 +356,7 @@ final class Batcher {
                 return;
             }
             tried.add(node);
+            calls.nodes().heed(node, answer, calls.now());
             follow(attempts.after(new Attempt.Answered(answer), calls.now()));
         }
 

@@ -233,6 +233,9 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         long now = clock.nanos();
         boolean isOver = attempts.remaining(now) == 0;
         NodeConnections.Connection used = connection;
+        if (used != null) {
+            nodes.avoid(node);
+        }
         boolean isWorthWaiting = used == null && nodes.to(node).isServing();
         if (!isOver && (isWorthWaiting || !attempts.mayAbandon(now))) {
             wakeAfter(Attempts.lastWait(remaining()));

@@ -22,6 +22,12 @@ final class Nodes {
     /** An endpoint is asked again after this time at the latest, so that one wrong header does not end its use. */
     private static final long HOLD_SECONDS_MAX = 300;
 
+    /**
+     * After this time, requests find out whether the node serves again. If not, they take a quarter of their timeout
+     * for it, and their retries must fit into the {@link RetryBudget}.
+     */
+    private static final long AVOID_SECONDS = 10;
+
     private final Routing routing;
     private final EventLoop loop;
     private final ConnectionAttempt.ConnectionSetup setup;
@@ -72,10 +78,25 @@ final class Nodes {
     }
 
     /**
-     * Holds back all requests to an endpoint if a gateway's answer has {@code Retry-After}. That of a node concerns one
-     * request: the node sheds a part of its load, or lacks the replicas of one key.
+     * Prefers other nodes for a while. A node that is cut off from its store passes every probe, and its share of the
+     * requests may be more than the {@link RetryBudget} can send elsewhere.
+     */
+    void avoid(Address node) {
+        if (!isClosed && !routing.isAvoided(node)) {
+            routing.avoid(node);
+            var unused = setup.clock()
+                    .schedule(loop, () -> routing.stopAvoiding(node), TimeUnit.SECONDS.toNanos(AVOID_SECONDS));
+        }
+    }
+
+    /**
+     * Avoids a node that reaches too few replicas, and holds back all requests to an endpoint if a gateway's answer has
+     * {@code Retry-After}. That of a node concerns one request.
      */
     void heed(Address node, Answer answer, long now) {
+        if (ProblemReader.saysTooFewReplicas(answer)) {
+            avoid(node);
+        }
         long seconds = answer.isForeign() ? Math.min(HOLD_SECONDS_MAX, RetryAfter.seconds(answer)) : 0;
         if (seconds > 0) {
             Attempt.Held hold =

@@ -15,6 +15,8 @@ final class ProblemReader {
     private static final int PAGE_BYTES_MAX = 16 << 10;
 
     private static final Pattern TITLE = Pattern.compile("<title>([^<]+)</title>");
+    private static final Pattern TOO_FEW_REPLICAS =
+            Pattern.compile("/(too-few-stores|no-coordinator|condition-unchecked|quorum-not-met|write-unknown)$");
 
     private ProblemReader() {}
 
@@ -76,6 +78,12 @@ final class ProblemReader {
     /** Returns whether the node has just started, and can serve no request yet. */
     static boolean saysNotReady(Answer answer) {
         return parse(answer).path("type").asText().endsWith("/not-ready");
+    }
+
+    /** Returns whether the node has reached too few others, as one does that is cut off from its store. */
+    static boolean saysTooFewReplicas(Answer answer) {
+        return answer.status() >= 500
+                && TOO_FEW_REPLICAS.matcher(parse(answer).path("type").asText()).find();
     }
 
     /** Returns whether a node of the first releases refuses a key in the query, which it does not know. */

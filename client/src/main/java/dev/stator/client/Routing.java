@@ -10,18 +10,19 @@ import java.util.Set;
 
 /**
  * Chooses the node for an attempt. Owners of the key that are up and not tried yet come first. Then follow other nodes,
- * in this order: up and not tried yet, up, down. Slow nodes come after quick ones. Pure.
+ * in this order: up and not tried yet, up, down. Slow nodes come after quick ones, and avoided nodes after both. Pure.
  *
  * <p>A node is down from a failed connection until a probe succeeds. A node is slow when the node that sent the ring
- * has marked it so: it would coordinate requests as slowly as it answers. If most of the nodes to choose from are
- * marked, the marks are ignored: they come from one node, and would send all requests to the few others. Equal nodes
- * take turns, so that the load of a dead node spreads.
+ * has marked it so: it would coordinate requests as slowly as it answers. {@link Nodes#avoid} says which nodes are
+ * avoided. If most of the nodes to choose from have one of these two marks, it is ignored, since it would send all
+ * requests to the few others. Equal nodes take turns, so that the load of a dead node spreads.
  */
 final class Routing {
-    private static final int MERIT_MAX = 5; // up, untried and quick
+    private static final int MERIT_MAX = 9; // up, untried, not avoided and quick
 
     private final List<Address> endpoints;
     private final Set<Address> down = new HashSet<>();
+    private final Set<Address> avoided = new HashSet<>();
     private List<Address> knownNodes;
     private Optional<RingView> ring = Optional.empty();
     private int turn;
@@ -60,6 +61,18 @@ final class Routing {
         return down.contains(node);
     }
 
+    void avoid(Address node) {
+        avoided.add(node);
+    }
+
+    void stopAvoiding(Address node) {
+        avoided.remove(node);
+    }
+
+    boolean isAvoided(Address node) {
+        return avoided.contains(node);
+    }
+
     int countUp() {
         return knownNodes.size() - down.size();
     }
@@ -78,12 +91,13 @@ final class Routing {
 
     /** Returns the best node; of equal ones the first, counted from the index {@code from}. */
     private Address best(List<Address> nodes, int from, Collection<Address> tried) {
-        Set<Address> slow = slowAmong(nodes);
+        Set<Address> slow = unlessMostOf(nodes, ring.map(RingView::slow).orElse(Set.of()));
+        Set<Address> last = unlessMostOf(nodes, avoided);
         Address best = nodes.get(from);
-        int most = merit(best, tried, slow);
+        int most = merit(best, tried, slow, last);
         for (int i = 1; i < nodes.size() && most < MERIT_MAX; i++) {
             Address node = nodes.get((from + i) % nodes.size());
-            int merit = merit(node, tried, slow);
+            int merit = merit(node, tried, slow, last);
             if (merit > most) {
                 best = node;
                 most = merit;
@@ -92,9 +106,8 @@ final class Routing {
         return best;
     }
 
-    /** The nodes marked as slow; none where these are more than half of them. */
-    private Set<Address> slowAmong(List<Address> nodes) {
-        Set<Address> marked = ring.map(RingView::slow).orElse(Set.of());
+    /** Returns the marked nodes, or none if they are more than half of these nodes. */
+    private static Set<Address> unlessMostOf(List<Address> nodes, Set<Address> marked) {
         if (marked.isEmpty()) {
             return marked;
         }
@@ -102,11 +115,11 @@ final class Routing {
         return 2 * count > nodes.size() ? Set.of() : marked;
     }
 
-    private int merit(Address node, Collection<Address> tried, Set<Address> slow) {
+    private int merit(Address node, Collection<Address> tried, Set<Address> slow, Set<Address> last) {
         int isNew = tried.contains(node) ? 0 : 1;
         if (down.contains(node)) {
             return isNew;
         }
-        return 2 + 2 * isNew + (slow.contains(node) ? 0 : 1);
+        return 2 + 4 * isNew + (last.contains(node) ? 0 : 2) + (slow.contains(node) ? 0 : 1);
     }
 }

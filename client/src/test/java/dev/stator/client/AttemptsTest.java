@@ -65,6 +65,20 @@ class AttemptsTest {
     }
 
     @Test
+    void tooFewReplicasUseTheBudgetOnlyOnceAllNodesWereTried() {
+        Attempt tooFew = answered(
+                503, "{\"type\":\"/problems/too-few-stores\",\"detail\":\"1 of 2\",\"outcome\":\"not-applied\"}");
+        while (!budget.isUsedUp()) {
+            attempts().after(BUSY, 0);
+        }
+        Attempts attempts = attempts();
+
+        assertThat(attempts.after(tooFew, 0)).isEqualTo(new Verdict.TryAgain(0));
+        assertThat(attempts.after(tooFew, 0)).isEqualTo(new Verdict.TryAgain(0));
+        assertThat(attempts.after(tooFew, 0)).isEqualTo(new Verdict.GiveUp(503, "1 of 2", false));
+    }
+
+    @Test
     void overloadCausesAtMostATenthMoreRequests() {
         int repeated = 0;
         for (int i = 0; i < 10_000; i++) {

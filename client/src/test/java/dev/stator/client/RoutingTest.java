@@ -99,6 +99,18 @@ class RoutingTest {
     }
 
     @Test
+    void avoidedOwnerIsAskedAfterASlowOneUnlessMostAreAvoided() {
+        routing.adopt(new RingView(1, List.of(A, B, C, D), Set.of(A), List.of(List.of(C, A, B))));
+        routing.avoid(C);
+
+        assertThat(routing.choose(KEY, Set.of())).isEqualTo(B);
+        assertThat(routing.choose(KEY, Set.of(B))).isEqualTo(A);
+        assertThat(routing.choose(KEY, Set.of(B, A))).isEqualTo(C);
+        routing.avoid(B);
+        assertThat(routing.choose(KEY, Set.of())).isEqualTo(C);
+    }
+
+    @Test
     void recoveredNodeIsAskedFirstAgain() {
         routing.adopt(new RingView(1, List.of(A, B, C, D), Set.of(C), List.of(List.of(C, A))));
         routing.adopt(ring(1, List.of(C, A)));
