@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
  *   <li>A node's answer other than 5xx is final, and so is a gateway's 4xx other than 408 and 429.
  *   <li>After a failed connection, the next node is tried at once, until all nodes were tried; then after a pause. The
  *       {@link RetryBudget} does not count these attempts. A node that has no ring yet counts as such a connection, and
- *       so does one that finds the attempt's deadline passed. One that reaches too few replicas does until all
- *       nodes were tried.
+ *       so does one that finds the attempt's deadline passed. Until all nodes were tried, the same holds for
+ *       a node that reaches too few replicas.
  *   <li>So does a 2xx or 3xx that no node has given, such as a maintenance page. If no node has ever answered, the
  *       address is more likely wrong, and the request ends once all endpoints were tried.
  *   <li>After another error or no answer, the next attempt follows after a pause, if the budget allows it.

@@ -79,9 +79,10 @@ class IsolatedNodeTest {
     /** Returns a client that knows a ring of two owners, of which the second answers by the script. */
     private StatorClient client(FakeNode first, FakeNode.Script script) throws Exception {
         FakeNode second = node(script);
-        second.answersFromNowOn(json("""
+        String ring = """
                 {"epoch":1,"owners":[["a","b"]],"members":[{"name":"a","address":"https://%s","state":"ACTIVE"},
-                {"name":"b","address":"https://%s","state":"ACTIVE"}]}""".formatted(first.address(), second.address())));
+                {"name":"b","address":"https://%s","state":"ACTIVE"}]}""";
+        second.answersFromNowOn(json(ring.formatted(first.address(), second.address())));
         StatorClient client = opened.client(ClientConfig.of(List.of(second.address()), FakeNode.caPem()));
         assertThat(client.ringKnown().get()).isTrue();
         second.answersFromNowOn(script);

@@ -83,7 +83,7 @@ public final class ExchangeHandler extends ChannelInboundHandlerAdapter {
      */
     public record Budgets(BodyBudget bodies, BodyBudget answers, long unreadMillis, Telemetry telemetry) {}
 
-    /** @param prefersClose whether an answer is to end its HTTP/1.1 connection, so that the client tries another node */
+    /** @param prefersClose whether an answer ends its HTTP/1.1 connection, so that the client tries another node */
     public ExchangeHandler(
             Resources resources,
             Budgets budgets,
