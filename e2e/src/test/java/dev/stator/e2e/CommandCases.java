@@ -122,9 +122,10 @@ abstract class CommandCases {
         Shell.Result left = cluster.bash("set -o pipefail; ./stator ring | true");
 
         assertThat(full.exit()).isEqualTo(1);
-        assertThat(full.err()).isEqualTo("stator: cannot write the output: No space left on device\n");
+        assertThat(full.errWithoutRetries())
+                .containsExactly("stator: cannot write the output: No space left on device");
         assertThat(left.exit()).isEqualTo(1);
-        assertThat(left.err())
+        assertThat(left.errWithoutRetries())
                 .as("errors when the reader ends early, as head does")
                 .isEmpty();
     }

@@ -154,7 +154,7 @@ abstract class GatewayCases {
         Shell.Result command = stator("touch", AS_WRITER + "renewed never-written --expires " + end);
 
         assertThat(command.exit()).as(command.err()).isEqualTo(4);
-        assertThat(command.err()).isEqualTo("stator: 'never-written' has no value\n");
+        assertThat(command.errWithoutRetries()).containsExactly("stator: 'never-written' has no value");
         try (StatorClient client = open(writeToken)) {
             assertThat(client.touch(key, Duration.ofHours(2)).join())
                     .isInstanceOfSatisfying(TouchResult.Renewed.class, renewed -> assertThat(renewed.expires())

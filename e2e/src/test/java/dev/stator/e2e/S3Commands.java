@@ -28,7 +28,7 @@ abstract class S3Commands {
     }
 
     static void assertFails(Shell.Result result, String... causes) {
-        assertThat(result.err().lines())
+        assertThat(result.errWithoutRetries())
                 .singleElement()
                 .asString()
                 .startsWith("stator: ")

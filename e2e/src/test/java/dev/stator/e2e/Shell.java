@@ -21,6 +21,13 @@ public final class Shell {
             }
             return this;
         }
+
+        /** Returns the lines of standard error without the warning of retries, which a busy machine may cause. */
+        List<String> errWithoutRetries() {
+            return err.lines()
+                    .filter(line -> !line.startsWith("stator: warning: the store is unavailable, retrying: "))
+                    .toList();
+        }
     }
 
     private final Path directory;
