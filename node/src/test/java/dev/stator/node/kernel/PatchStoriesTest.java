@@ -145,6 +145,28 @@ class PatchStoriesTest extends PatchStories {
         assertThat(shown(b)).containsExactly("{'tea':1}");
     }
 
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '`', textBlock = """
+            false, [{'tea':1}]
+            true,  []
+            """)
+    void deleteRemovesRetriedPatchesOnlyIfItsContextKnowsThem(boolean knowsThem, String result) {
+        a.written(patch("{'jam':1}"));
+        CausalContext before = CausalContext.of(a.got());
+        ClientWrite one = patch("{'tea':1}");
+        ClientWrite two = patch("{'tea':2}");
+        aloneAtC(one);
+        aloneAtC(two);
+        a.written(two);
+        a.written(one);
+        CausalContext after = CausalContext.of(a.got());
+        rejoinC();
+
+        c.written(delete("checkout", knowsThem ? after : before));
+
+        assertThat(shown(b)).hasToString(result);
+    }
+
     @Test
     void fieldTombstonesAreLimitedWhileAnOwnerIsDown() {
         a.cannotReach("c");

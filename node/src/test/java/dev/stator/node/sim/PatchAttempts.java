@@ -59,6 +59,16 @@ final class PatchAttempts implements Checker {
             return write.request().isDelete() || body.has(field);
         }
 
+        /** A delete is concurrent with a patch that its context does not know, whatever its coordinator knows. */
+        boolean appliesTo(FieldValue value) {
+            return value.write != write
+                    && names(value.field)
+                    && write.request()
+                            .context()
+                            .map(context -> VersionRegistry.knows(context.dots(), value.write))
+                            .orElse(true);
+        }
+
         boolean removes(String field) {
             return write.request().isDelete() || body.path(field).isNull();
         }
@@ -144,7 +154,7 @@ final class PatchAttempts implements Checker {
         JsonNode body = write.request().isPatch() ? parsed(write.request().bytes()) : MissingNode.getInstance();
         Attempt attempt = new Attempt(write, body, key, made.get(0).dot(), node, after.state());
         for (FieldValue value : valuesOf(key).values()) {
-            if (value.write != write && attempt.names(value.field) && isReplacedIn(after.state(), value)) {
+            if (attempt.appliesTo(value) && isReplacedIn(after.state(), value)) {
                 value.replacedBy.add(attempt);
             }
         }

@@ -30,6 +30,13 @@ final class PatchMutants {
                     .among("PATCHES")
                     .foundBy(263)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
+            breaking("rule 39: a delete hides all attempts of a field", "patch's other attempt outlasts a delete")
+                    .among("PATCHES")
+                    .foundBy(672)
+                    .in(
+                            "version/FieldChange",
+                            "tombstone(FieldRole.REMOVED, version.sibling())",
+                            "tombstone(FieldRole.REPLACED, version.sibling())"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
                     .foundBy(119)
