@@ -22,11 +22,11 @@ final class ListMutants {
                             "stretch.upTo().map(this::behind)",
                             "Optional.<KeysQuery.Place>empty()"),
             breaking("§5: one owner answers only if all have sent equal leaves", "list since a time ignores leaves")
-                    .foundBy(47)
+                    .foundBy(72)
                     .among(LISTS)
                     .in("listing/LeafAgreement", "differing.set(leaf);", ""),
             breaking("§5: at least R owners have sent leaves", "list since a time ignores silent owners")
-                    .foundBy(1307)
+                    .foundBy(1819)
                     .among(LISTS)
                     .in("listing/LeafComparison", "sums.size() == owners.size()", "!sums.isEmpty()"));
 

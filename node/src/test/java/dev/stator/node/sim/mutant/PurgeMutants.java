@@ -40,7 +40,7 @@ final class PurgeMutants {
                             "                        == PurgeDecision.PURGE) {",
                             "                        != null) {"),
             breaking("rule 15: nothing older than 10 s arrives", "purge without message age")
-                    .foundBy(1841)
+                    .foundBy(1843)
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
                     .in("wire/RequestAge", "return ageMillis > 0 && ", "return ageMillis < 0 && "),
             breaking("rule 14: each deletion is synced", "drained before the deletion's fsync")

@@ -16,7 +16,7 @@ final class RecordMutants {
                             "        Pending newest = pending.get(key);\n"
                                     + "        if (newest == null && newest != null) {"),
             breaking("rule 4: a key with a read in flight is taken", "takers that waited start from one state")
-                    .foundBy(12)
+                    .foundBy(17)
                     .in("record/Records", "if (!takeAtOnce(key, waiter)) {", "if (waiter != null) {"),
             breaking("rule 4: a local read error is never empty", "read error = empty")
                     .foundBy(9)

@@ -9,7 +9,7 @@ import java.util.List;
 final class WriteMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§1: a put without a context asks first", "plain put without asking")
-                    .foundBy(4)
+                    .foundBy(5)
                     .in("coordinator/ReadPlan", "asksAsPlain ? settings.askQuorum() : 1;", "asksAsPlain ? 1 : 1;"),
             breaking("§1: it asks N-W+1 owners", "asking R instead of N-W+1")
                     .foundBy(61)
@@ -102,7 +102,7 @@ final class WriteMutants {
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(166)
+                    .foundBy(232)
                     .in(
                             "coordinator/WriteOperation",
                             "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
