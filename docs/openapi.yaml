@@ -145,7 +145,7 @@ paths:
         store's `maxValueBytes`, whichever is less.
 
         The response is `204`; `200` and `300` need `Prefer: return=representation`. Its `ETag` is that of the whole
-        object.
+        object as it is now, so that of a retry may include later writes of other clients.
       parameters:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/ContextOfPatch'
