@@ -23,6 +23,9 @@ import java.util.Set;
  * Publishes rings in swarms whose replicas move, as the operator does: it asks the nodes for reports, and publishes
  * what {@link RingChange} decides. Some reports are lost, and some rings reach one node only. After chaos the planner
  * wants all members again.
+ *
+ * <p>Most seeds have the limits of a real store, so all moves to a node begin at once and wait for its transfers. A
+ * swarm has too few partitions to reach that limit, so the other seeds lower it.
  */
 final class Planner {
     private static final long SILENT_NANOS = RingChange.SILENT_SECONDS * SECONDS;
@@ -31,11 +34,13 @@ final class Planner {
     private final Chance chance;
     private final Map<DiskId, Long> heard = new HashMap<>();
     private final Map<DiskId, Integer> weights = new HashMap<>(); // of the wanted nodes
+    private final boolean hasFewMoves;
     private boolean isHealed;
 
     Planner(SimCluster cluster, Chance chance) {
         this.cluster = cluster;
         this.chance = chance;
+        this.hasFewMoves = chance.fork("few moves").happens(0.25);
     }
 
     void start() {
@@ -88,7 +93,9 @@ final class Planner {
             }
         }
         var settings = cluster.swarm().settings;
-        Limits limits = new Limits(settings.readQuorum(), settings.writeQuorum(), 2);
+        Limits limits = hasFewMoves
+                ? new Limits(settings.readQuorum(), settings.writeQuorum(), 2)
+                : new Limits(settings.readQuorum(), settings.writeQuorum());
         RingChange change = RingChange.next(cluster.ring(), new Target(nodes, lost, Set.of()), reports, silent, limits);
         if (change instanceof RingChange.Publish publish) {
             cluster.history().count("ring change");

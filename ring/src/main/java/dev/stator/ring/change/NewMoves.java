@@ -12,27 +12,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Begins moves towards a planned table: at most one per partition, and a limited number per receiving node. Replicas
- * of removed nodes come first, since their partitions lack a copy.
- *
- * <p>A node copies {@link Limits#maxConcurrentTransfers} partitions at a time. While partitions are small, it fills
- * them faster than rings follow each other. So the more it has filled since the last ring, the more moves begin at
- * once.
+ * Begins moves towards a planned table: at most one per partition, and {@link Limits#joiningPartitionsMax} per
+ * receiving node. Replicas of removed nodes come first, since their partitions lack a copy.
  *
  * <p>If a partition gets several new owners, they join one after the other, in an order that keeps the owners spread
  * over hosts and zones.
  */
 final class NewMoves {
-    /** How many moves a node may have begun. Writes go to one more owner meanwhile. */
-    private static final int WAITING_MAX = 64;
-
     private final List<Placement> before;
     private final List<Placement> placements; // changed in place
     private final MoveReadiness readiness;
     private final Limits limits;
     private final Obstacles obstacles;
     private final Map<DiskId, Integer> filling = new HashMap<>();
-    private final Map<DiskId, Integer> filled = new HashMap<>(); // since the ring before
     private final Map<Integer, MoveReadiness.Blocked> waiting = new HashMap<>(); // by partition
     private final Map<Integer, DiskId> urgent = new TreeMap<>(); // by partition, the owner that must be replaced
     private final Set<DiskId> absent = new HashSet<>();
@@ -52,12 +44,9 @@ final class NewMoves {
         this.readiness = readiness;
         this.limits = limits;
         this.obstacles = obstacles;
-        for (int partition = 0; partition < placements.size(); partition++) {
-            Placement next = placements.get(partition);
+        for (Placement next : placements) {
             if (next.phase() == Placement.Phase.JOINT) {
                 filling.merge(next.move().orElseThrow().to(), 1, Integer::sum);
-            } else if (next.phase() == Placement.Phase.READ_NEW && next != before.get(partition)) {
-                filled.merge(next.move().orElseThrow().to(), 1, Integer::sum);
             }
         }
     }
@@ -131,18 +120,13 @@ final class NewMoves {
         blocked = blocked.or(() -> readiness.blockedSource(now.owners(), move.from()));
         if (blocked.isPresent()) {
             waiting.put(partition, blocked.get());
-        } else if (filling.getOrDefault(move.to(), 0) < fillingMax(move.to())) {
+        } else if (filling.getOrDefault(move.to(), 0) < limits.joiningPartitionsMax()) {
             filling.merge(move.to(), 1, Integer::sum);
             waiting.remove(partition);
             placements.set(
                     partition,
                     new Placement(now.version() + 1, Placement.Phase.JOINT, now.owners(), Optional.of(move)));
         }
-    }
-
-    private int fillingMax(DiskId diskId) {
-        int copying = limits.maxConcurrentTransfers();
-        return Math.max(copying, Math.min(WAITING_MAX, copying + 2 * filled.getOrDefault(diskId, 0)));
     }
 
     /**

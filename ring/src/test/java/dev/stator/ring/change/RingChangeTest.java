@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Single decisions. Nodes 1, 2 and x own the one partition; x leaves, and y takes its place. N=3, R=2, W=2. */
 class RingChangeTest {
     private static final RingEpoch EPOCH = new RingEpoch(7);
-    private static final Limits LIMITS = new Limits(2, 2, 4);
+    private static final Limits LIMITS = new Limits(2, 2);
 
     private List<String> names = List.of("1", "2", "x", "y"); // of all members
     private final Map<DiskId, DiskReport> reports = new HashMap<>();
@@ -111,9 +111,9 @@ class RingChangeTest {
         assertThat(next.ring().placement(0)).isEqualTo(ring.placement(0));
     }
 
-    /** Each node copies four partitions at a time. With four moves in each ring, 768 replicas would need 192 rings. */
+    /** The 768 replicas of a fourth node move in twelve rings of 64 moves, and a few rings begin and end the change. */
     @Test
-    void moreMovesBeginAtOnceWhilePartitionsAreFilledQuickly() {
+    void sixtyFourMovesToOneNodeBeginInEachRing() {
         names = List.of("1", "2", "y");
         List<Placement> placements =
                 Collections.nCopies(1_024, Placement.stable(1, List.of(id("1"), id("2"), id("y"))));
@@ -131,7 +131,7 @@ class RingChangeTest {
 
         assertThat(ring.placements().stream().filter(now -> now.owners().contains(id("z"))))
                 .hasSize(768);
-        assertThat(rings).isLessThan(25);
+        assertThat(rings).isBetween(12, 16);
     }
 
     /** In three zones or more, and in one, a fourth node gets a quarter of the replicas. */
@@ -181,7 +181,7 @@ class RingChangeTest {
         learnAll(known);
         RingState ring = ring(Placement.Phase.READ_NEW, removed);
 
-        RingChange next = RingChange.next(ring, wanted("1", "2", "y"), reports, silent, new Limits(read, write, 4));
+        RingChange next = RingChange.next(ring, wanted("1", "2", "y"), reports, silent, new Limits(read, write));
 
         assertThat(placementAfter(next, ring).phase()).isEqualTo(expected);
     }

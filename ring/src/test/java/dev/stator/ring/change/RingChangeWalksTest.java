@@ -1,5 +1,7 @@
 package dev.stator.ring.change;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.ring.DiskId;
@@ -20,16 +22,45 @@ class RingChangeWalksTest {
     @Test
     void everyRandomChangeEndsAndNoReadMissesAnAcknowledgedWrite() {
         for (long seed = 0; seed < TestProfile.size(30, 300); seed++) {
-            SimulatedCluster cluster = new SimulatedCluster(seed, 3 + (int) (seed % 4));
-            try {
-                for (int i = 0; i < 60; i++) {
-                    cluster.pass(true);
-                }
-                runToTheEnd(cluster);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ", " + cluster.limits + ", last step: " + cluster.told, e);
-            }
+            walk(seed, new SimulatedCluster(seed, 3 + (int) (seed % 4)));
         }
+    }
+
+    @Test
+    void changesWithSixtyFourMovesToOneNodeEndAndMissNoWrite() {
+        long joiningMax = 0;
+
+        for (long seed = 0; seed < TestProfile.size(2, 10); seed++) {
+            SimulatedCluster cluster = SimulatedCluster.large(seed, 3);
+            cluster.want(4);
+            joiningMax = Math.max(joiningMax, walk(seed, cluster));
+        }
+
+        assertThat(joiningMax).isEqualTo(64);
+    }
+
+    /** Changes the ring under faults and then to its end. Returns the most partitions that one node joined at once. */
+    private static long walk(long seed, SimulatedCluster cluster) {
+        long joiningMax = 0;
+        try {
+            for (int i = 0; i < 60; i++) {
+                cluster.pass(true);
+                joiningMax = Math.max(joiningMax, mostJoining(cluster));
+            }
+            runToTheEnd(cluster);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed " + seed + ", " + cluster.limits + ", last step: " + cluster.told, e);
+        }
+        return joiningMax;
+    }
+
+    private static long mostJoining(SimulatedCluster cluster) {
+        return cluster.ring.placements().stream()
+                .filter(placement -> placement.phase() == Placement.Phase.JOINT)
+                .collect(groupingBy(placement -> placement.move().orElseThrow().to(), counting()))
+                .values()
+                .stream()
+                .reduce(0L, Math::max);
     }
 
     @Test

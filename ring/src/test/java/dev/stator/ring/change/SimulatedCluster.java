@@ -45,13 +45,25 @@ final class SimulatedCluster {
     RingState ring;
     String told = "";
 
+    /** Draws up to eight partitions. Half of the seeds lower the limit of moves, so that these few reach it. */
     SimulatedCluster(long seed, int size) {
+        this(seed, size, false);
+    }
+
+    /** Returns a cluster with the limits of a real store, and with enough partitions to reach them. */
+    static SimulatedCluster large(long seed, int size) {
+        return new SimulatedCluster(seed, size, true);
+    }
+
+    private SimulatedCluster(long seed, int size, boolean isLarge) {
         random = new Random(seed);
         int[][] settings = {{3, 2, 2}, {3, 2, 2}, {1, 1, 1}, {2, 1, 2}, {3, 1, 3}, {3, 3, 2}};
         int[] chosen = settings[random.nextInt(settings.length)];
         factor = chosen[0];
-        limits = new Limits(chosen[1], chosen[2], 1 + random.nextInt(3));
-        partitions = 1 << random.nextInt(4);
+        limits = isLarge || random.nextBoolean()
+                ? new Limits(chosen[1], chosen[2])
+                : new Limits(chosen[1], chosen[2], 1 + random.nextInt(3));
+        partitions = isLarge ? 256 : 1 << random.nextInt(4);
         zones = 2 + random.nextInt(NODES);
         acknowledged = new long[partitions];
         List<Member> members = new ArrayList<>();

@@ -20,7 +20,6 @@ final class StepChecks {
         assertThat(after.removed()).containsAll(before.removed());
         assertThat(after.members().keySet()).containsAll(before.members().keySet());
         Map<DiskId, Integer> filling = new HashMap<>();
-        Map<DiskId, Integer> filled = new HashMap<>(); // in this step
         Set<DiskId> receivers = new HashSet<>(); // of moves that begin
         int begun = 0;
         for (int p = 0; p < before.partitions(); p++) {
@@ -48,7 +47,6 @@ final class StepChecks {
                     assertThat(receiver == null || !receiver.hasFilled(p, old.version()))
                             .as("partition %d is read at a store without its data", p)
                             .isFalse();
-                    filled.merge(now.move().orElseThrow().to(), 1, Integer::sum);
                 }
                 case STABLE -> checkEnd(old, now, after);
                 case JOINT_BACK -> {
@@ -61,7 +59,7 @@ final class StepChecks {
         }
         receivers.forEach(diskId -> assertThat(filling.get(diskId))
                 .as("partitions that move to " + diskId)
-                .isLessThanOrEqualTo(limits.maxConcurrentTransfers() + 2 * filled.getOrDefault(diskId, 0)));
+                .isLessThanOrEqualTo(limits.joiningPartitionsMax()));
         return begun;
     }
 
