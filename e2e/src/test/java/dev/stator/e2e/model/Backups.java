@@ -2,9 +2,11 @@ package dev.stator.e2e.model;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The model of a place with backups: see docs/BACKUP.md. */
 final class Backups {
@@ -18,12 +20,17 @@ final class Backups {
 
         /** Keys that are gone since they have expired do not count, and new keys make up for no loss. */
         boolean isMuchFullerThan(Snapshot later, Instant now) {
-            Set<String> lost = snapshot.keysAt(now);
-            lost.removeAll(later.entries().keySet());
+            int lost = keysInNoneOf(List.of(later), now);
             long kept = snapshot.entries().keySet().stream()
                     .filter(later.entries()::containsKey)
                     .count();
-            return isMuch(lost.size(), lost.size() + (int) kept);
+            return isMuch(lost, lost + (int) kept);
+        }
+
+        int keysInNoneOf(List<Snapshot> later, Instant now) {
+            Set<String> lost = snapshot.keysAt(now);
+            later.forEach(each -> lost.removeAll(each.entries().keySet()));
+            return lost.size();
         }
 
         int keys() {
@@ -32,6 +39,7 @@ final class Backups {
     }
 
     private final List<Backup> newestFirst = new ArrayList<>();
+    private final IdentityHashMap<Backup, Integer> sparedFor = new IdentityHashMap<>(); // the number of lost keys
 
     List<Backup> newestFirst() {
         return List.copyOf(newestFirst);
@@ -53,7 +61,11 @@ final class Backups {
     void keep(int count, Instant now) {
         List<Backup> kept = new ArrayList<>();
         for (Backup backup : newestFirst) {
-            if (kept.size() < count || isFromBeforeALoss(backup, kept, now)) {
+            int lost = kept.size() < count ? 0 : lostKeys(backup, kept, kept, now);
+            if (lost > 0) {
+                sparedFor.putIfAbsent(backup, lost);
+            }
+            if (kept.size() < count || lost > 0) {
                 kept.add(backup);
             }
         }
@@ -67,17 +79,26 @@ final class Backups {
 
     /** Returns what a restore without a name takes. It asks for a name if an earlier backup is much fuller. */
     Optional<Backup> obvious(Instant now) {
-        boolean asks =
-                newestFirst.stream().skip(1).anyMatch(backup -> isFromBeforeALoss(backup, List.of(newest()), now));
+        boolean asks = IntStream.range(1, newestFirst.size())
+                .anyMatch(i -> lostKeys(newestFirst.get(i), List.of(newest()), newestFirst.subList(0, i), now) > 0);
         return asks ? Optional.empty() : Optional.of(newest());
     }
 
-    /** Keys that others replace little by little are no loss. */
-    private boolean isFromBeforeALoss(Backup backup, List<Backup> staying, Instant now) {
+    /**
+     * Returns 0 unless the backup is from before a loss. Keys that others replace little by little are no loss. A loss
+     * lasts until at most a twentieth of it is in none of the later backups.
+     */
+    private int lostKeys(Backup backup, List<Backup> staying, List<Backup> later, Instant now) {
         Backup next = newestFirst.get(newestFirst.indexOf(backup) - 1);
-        boolean hasFallen = staying.stream().allMatch(later -> isMuch(backup.keys() - later.keys(), backup.keys()));
-        return backup.isMuchFullerThan(newest().snapshot(), now)
-                && (backup.isMuchFullerThan(next.snapshot(), now) || hasFallen);
+        boolean hasFallen = staying.stream().allMatch(each -> isMuch(backup.keys() - each.keys(), backup.keys()));
+        int atOnce =
+                backup.isMuchFullerThan(next.snapshot(), now) ? backup.keysInNoneOf(List.of(next.snapshot()), now) : 0;
+        if (backup.isMuchFullerThan(newest().snapshot(), now) && (atOnce > 0 || hasFallen)) {
+            return backup.keysInNoneOf(List.of(newest().snapshot()), now);
+        }
+        int loss = Math.max(atOnce, sparedFor.getOrDefault(backup, 0));
+        int missing = backup.keysInNoneOf(later.stream().map(Backup::snapshot).toList(), now);
+        return loss > 0 && 20 * missing > loss ? missing : 0;
     }
 
     private static boolean isMuch(int lost, int keys) {

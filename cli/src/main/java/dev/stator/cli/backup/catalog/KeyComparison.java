@@ -18,8 +18,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -72,14 +74,7 @@ public final class KeyComparison implements Losses {
      *
      * @param ended the oldest first
      */
-    public List<Fuller> fullerThanLast(List<Summary> ended) throws IOException {
-        Losses lenient = (earlier, later) -> {
-            try {
-                return between(earlier, later);
-            } catch (IOException e) {
-                return Losses.byCounts(earlier, later);
-            }
-        };
+    public List<Fuller> fullerThanLast(List<Summary> ended) {
         List<Summary> known =
                 ended.stream().filter(each -> each.contents().isPresent()).toList();
         List<Fuller> fuller = new ArrayList<>();
@@ -89,7 +84,7 @@ public final class KeyComparison implements Losses {
             Summary each = known.get(i);
             keysMax = Math.max(keysMax, known.get(last).keys());
             if (last - i <= SEARCHED_BACKUPS_MAX || Losses.isMuch(each.keys() - keysMax, each.keys())) {
-                long lost = lenient.since(each, known.get(i + 1), known.get(last), keysMax);
+                long lost = sinceOrByCounts(each, known.subList(i + 1, last + 1), keysMax);
                 if (lost > 0) {
                     fuller.add(new Fuller(each, lost));
                     keysMax = Math.max(keysMax, each.keys());
@@ -97,6 +92,38 @@ public final class KeyComparison implements Losses {
             }
         }
         return fuller;
+    }
+
+    private long sinceOrByCounts(Summary earlier, List<Summary> later, long keysMax) {
+        Summary newest = later.get(later.size() - 1);
+        try {
+            return since(earlier, later.get(0), newest, later, keysMax);
+        } catch (IOException e) {
+            return Losses.isMuch(earlier.keys() - keysMax, earlier.keys()) ? Losses.byCounts(earlier, newest) : 0;
+        }
+    }
+
+    @Override
+    public long noted(Summary earlier) throws IOException {
+        return new BackupFolder(destination, earlier.name()).notedLoss();
+    }
+
+    @Override
+    public OptionalLong onlyIn(Summary earlier, List<Summary> later) throws IOException {
+        Keys ofAny = visitor -> {
+            for (Summary each : later) {
+                if (each.state() == Summary.State.COMPLETE) {
+                    keysOf(each).forEach(visitor);
+                }
+            }
+        };
+        try {
+            return earlier.state() == Summary.State.COMPLETE
+                    ? OptionalLong.of(lackedBy(ofAny, earlier, (lost, keys) -> lost > 0))
+                    : OptionalLong.empty();
+        } catch (DamagedFile e) {
+            return OptionalLong.empty();
+        }
     }
 
     @Override
@@ -116,6 +143,11 @@ public final class KeyComparison implements Losses {
 
     /** Returns what {@link #between} does, for any later keys and a complete backup. */
     public long lackedBy(Keys later, Summary earlier) throws IOException {
+        return lackedBy(later, earlier, Losses::isMuch);
+    }
+
+    /** @param isMuch tells whether so many lost keys of so many in the sample matter */
+    private long lackedBy(Keys later, Summary earlier, BiPredicate<Integer, Integer> isMuch) throws IOException {
         List<Summary> chain = ancestry.chainOf(earlier);
         long bytes = chain.stream()
                 .flatMap(each -> each.contents().stream())
@@ -142,11 +174,11 @@ public final class KeyComparison implements Losses {
         int expired = 0;
         // The newest part that has a key has its versions.
         for (int i = chain.size() - 1;
-                i >= 0 && !lacking.isEmpty() && Losses.isMuch(lost - expired, sampled - expired);
+                i >= 0 && !lacking.isEmpty() && isMuch.test(lost - expired, sampled - expired);
                 i--) {
             expired += readParts(chain.get(i), key -> !lacking.isEmpty() && isSampled.test(key), lacking::remove);
         }
-        return Losses.isMuch(lost - expired, sampled - expired) ? (lost - expired) * earlier.keys() / sampled : 0;
+        return isMuch.test(lost - expired, sampled - expired) ? (lost - expired) * earlier.keys() / sampled : 0;
     }
 
     private Keys keysOf(Summary backup) {

@@ -82,8 +82,9 @@ public final class Retention {
      * @param unwanted their names, the newest first
      * @param spared a sentence for each one that stays beyond the wanted number
      * @param ancestors how many more stay because others build on them
+     * @param fuller their losses must be noted before any backup is deleted, since that one may be the only evidence
      */
-    public record Plan(List<String> unwanted, List<String> spared, int ancestors) {}
+    public record Plan(List<String> unwanted, List<String> spared, int ancestors, List<KeyComparison.Fuller> fuller) {}
 
     /**
      * Decides about the backups of its owner that began before one that was completed, so two backups that end at once
@@ -123,23 +124,26 @@ public final class Retention {
                 kept.add(each);
             } else if (each.isLink()) {
                 spared.add(spares(each) + "its folder is a symbolic link");
-            } else if (!each.restores().isEmpty()) {
-                spared.add(spares(each) + "a restore of it began at "
-                        + CountText.time(each.restores().get(0).began()) + ", and has not ended");
             } else {
                 long lost = lostKeys(each, own.subList(i + 1, own.size()), kept, losses);
                 if (lost > 0) {
                     fuller.add(new KeyComparison.Fuller(each, lost));
                     kept.add(each);
-                } else {
+                }
+                if (!each.restores().isEmpty()) {
+                    spared.add(spares(each) + "a restore of it began at "
+                            + CountText.time(each.restores().get(0).began()) + ", and has not ended");
+                } else if (lost == 0) {
                     unwanted.add(each.name());
                 }
             }
         }
         Set<String> beyond = Set.copyOf(unwanted);
         unwanted.removeAll(ancestors(all, name -> !beyond.contains(name)));
-        fuller.forEach(each -> spared.add(advice(each, all, beyond, deletion)));
-        return new Plan(unwanted, spared, beyond.size() - unwanted.size());
+        fuller.stream()
+                .filter(each -> each.backup().restores().isEmpty())
+                .forEach(each -> spared.add(advice(each, all, beyond, deletion)));
+        return new Plan(unwanted, spared, beyond.size() - unwanted.size(), fuller);
     }
 
     /** A backup that may lack keys is no substitute for a sound one. */
@@ -147,13 +151,10 @@ public final class Retention {
             throws IOException {
         Predicate<Summary> isSubstitute =
                 each -> each.isSound() || (!earlier.isSound() && each.contents().isPresent());
-        long keysMax = kept.stream()
-                .filter(isSubstitute)
-                .mapToLong(Summary::keys)
-                .max()
-                .orElseThrow();
-        return losses.since(
-                earlier, later.stream().filter(isSubstitute).findFirst().orElseThrow(), kept.get(0), keysMax);
+        List<Summary> substitutes = kept.stream().filter(isSubstitute).toList();
+        long keysMax = substitutes.stream().mapToLong(Summary::keys).max().orElseThrow();
+        Summary next = later.stream().filter(isSubstitute).findFirst().orElseThrow();
+        return losses.since(earlier, next, kept.get(0), substitutes, keysMax);
     }
 
     /** The command also names the ancestors that only this backup needs, since each would be spared in its place. */

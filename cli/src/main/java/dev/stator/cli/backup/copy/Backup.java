@@ -345,6 +345,9 @@ public final class Backup {
                     destination.now(),
                     new KeyComparison(destination, all, source.now()),
                     Catalog.command(destination));
+            for (KeyComparison.Fuller each : plan.fuller()) {
+                new BackupFolder(destination, each.backup().name()).noteLoss(each.lostKeys());
+            }
         } catch (IOException e) {
             throw new IOException(
                     "the backup " + folder.name() + " is complete, but --keep has failed: " + e.getMessage(), e);

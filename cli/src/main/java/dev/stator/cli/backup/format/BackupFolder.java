@@ -37,6 +37,7 @@ public record BackupFolder(Destination destination, String name) {
     public static final String HEADER = "backup.json";
     public static final String MANIFEST = "manifest.json";
     public static final String DAMAGE = "damage.txt";
+    private static final String LOSS = "spared.txt";
 
     /** Release 1600f8cd writes one file for each range, without a number. */
     public static final Pattern CHECKPOINT =
@@ -128,6 +129,7 @@ public record BackupFolder(Destination destination, String name) {
         delete(MANIFEST);
         deleteAll(file -> isTemporary(file)
                 || file.equals(DAMAGE)
+                || file.equals(LOSS)
                 || Stream.of(Part.FILE, WARNING, RestoreMarker.FILE)
                         .anyMatch(names -> names.matcher(file).matches()));
         delete(HEADER);
@@ -152,6 +154,20 @@ public record BackupFolder(Destination destination, String name) {
         if (whole.stream().anyMatch(part -> note.startsWith(part.file()))) {
             tryDelete(DAMAGE);
         }
+    }
+
+    /** Records for how many lost keys the backup is spared. The first note stays. */
+    public void noteLoss(long keys) throws IOException {
+        if (notedLoss() == 0) {
+            writeText(LOSS, Long.toString(keys));
+        }
+    }
+
+    /** Returns 0 without a note. A damaged note counts as one key, so the backup stays until all keys are back. */
+    public long notedLoss() throws IOException {
+        return readText(LOSS)
+                .map(text -> text.matches("[1-9][0-9]{0,17}") ? Long.parseLong(text) : 1L)
+                .orElse(0L);
     }
 
     /** Returns false if the file stays, as in a write-once bucket. */

@@ -99,7 +99,7 @@ public record BackupChoice(Optional<String> name, Optional<Instant> before, Opti
     }
 
     /** A store backs itself up after a mistaken delete too, and while it is still empty after a disaster. */
-    private static Optional<String> lossOfKeys(List<Summary> ended, KeyComparison comparison) throws IOException {
+    private static Optional<String> lossOfKeys(List<Summary> ended, KeyComparison comparison) {
         Summary newest = ended.get(ended.size() - 1);
         List<String> fuller = new ArrayList<>();
         for (KeyComparison.Fuller each :

@@ -46,7 +46,7 @@ class AncestryTest {
             add(incremental(), 1);
         }
 
-        Retention.Plan plan = Retention.plan(all, newest(), 3, FIRST, Losses::byCounts, "");
+        Retention.Plan plan = Retention.plan(all, newest(), 3, FIRST, new CountedLosses(), "");
 
         assertThat(plan.unwanted()).containsExactly("b1", "b0");
         assertThat(plan.ancestors()).isEqualTo(1);
@@ -60,7 +60,8 @@ class AncestryTest {
         all.add(Summary.ofProblem("archived", Summary.State.UNREADABLE, Optional.empty(), full().began(), "denied"));
         add(full(), 10);
 
-        assertThat(Retention.plan(all, newest(), 1, FIRST, Losses::byCounts, "").unwanted())
+        assertThat(Retention.plan(all, newest(), 1, FIRST, new CountedLosses(), "")
+                        .unwanted())
                 .containsExactly("b0");
     }
 

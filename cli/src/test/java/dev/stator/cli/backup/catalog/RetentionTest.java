@@ -44,7 +44,8 @@ class RetentionTest {
     }
 
     private static List<String> unwanted(List<Summary> all, Header completed, int keep) throws IOException {
-        return Retention.plan(all, completed, keep, NOW, Losses::byCounts, "").unwanted();
+        return Retention.plan(all, completed, keep, NOW, new CountedLosses(), "")
+                .unwanted();
     }
 
     private static Summary complete(String name, int hoursAgo) {
