@@ -1,5 +1,6 @@
 package dev.stator.node.coordinator;
 
+import dev.stator.node.message.ImportMarks;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
@@ -31,9 +32,6 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
 
     /** A delete is never refused. With so many tombstones in a key, the next write replaces them. */
     static final int TOMBSTONES_MAX = 1_000;
-
-    /** Ends the content type of one version while an import writes the siblings of its key (docs/IMPORT.md). */
-    private static final String IMPORT_PARAMETER = ";stator-import=incomplete";
 
     /** Merges take a key beyond the limits, and its backup must be restorable. So an import has higher ones. */
     private static final SiblingLimits OF_IMPORTS = new SiblingLimits(10_000, 80 << 20, 100_000, 36 << 20, false);
@@ -91,7 +89,7 @@ record SiblingLimits(int siblingsMax, long bytesMax, int fieldsMax, long fieldBy
         Load left = Load.of(next, expiredBy);
         next.addAll(added);
         Load after = Load.of(next, expiredBy);
-        boolean isImported = stored.stream().anyMatch(old -> old.contentType().endsWith(IMPORT_PARAMETER));
+        boolean isImported = stored.stream().anyMatch(old -> ImportMarks.isIncomplete(old.contentType()));
         return refuses(before, left, after) && (!isImported || OF_IMPORTS.refuses(before, left, after))
                 ? Optional.of(new WriteDecision.TooManySiblings(before.siblings(), before.bytes()))
                 : Optional.empty();

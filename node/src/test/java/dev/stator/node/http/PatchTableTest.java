@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PatchTableTest extends BothVersions {
     private static final String MERGE = "application/merge-patch+json";
     private static final String WHOLE = "application/vnd.stator.fields+json";
+    private static final String IMPORT_ID = "import-0123456789abcdef0123456789abcdef";
+    private static final String INCOMPLETE = ";stator-import=incomplete";
 
     @ParameterizedTest
     @ValueSource(strings = {MERGE, "application/json", "Application/Merge-Patch+JSON; charset=utf-8"})
@@ -81,9 +83,51 @@ class PatchTableTest extends BothVersions {
         assertNotApplied(
                 send(patch(WHOLE, "{'value':" + tooLarge + "}").header("Prefer", "return=representation")), 413);
         send(patch(WHOLE, "{'value':" + largest + "}"));
-        send(patch(WHOLE, "{'value':" + tooLarge + "}").header("Stator-Write-Id", "import-1"));
+        send(patch(WHOLE, "{'value':" + tooLarge + "}").header("Stator-Write-Id", IMPORT_ID));
 
         assertThat(servers.gateway().writes()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "import-row-1",
+                "import-",
+                "import-1",
+                IMPORT_ID + "0",
+                "my-" + IMPORT_ID,
+                "import-0123456789ABCDEF0123456789ABCDEF"
+            })
+    void writeIdThatResemblesThatOfAnImportLiftsNoLimit(String writeId) throws Exception {
+        String body = "{'value':{'a':'" + "x".repeat(TestServers.MAX_VALUE_BYTES) + "'}}";
+        String encoded = Base64.getEncoder().encodeToString(quoted(body).getBytes(UTF_8));
+
+        HttpResponse<String> single = send(patch(WHOLE, body).header("Stator-Write-Id", writeId));
+        HttpResponse<String> batch = batch("{'op':'patch','key':'cart','contentType':'%s','writeId':'%s','value':'%s'}"
+                .formatted(WHOLE, writeId, encoded));
+
+        assertNotApplied(single, 413);
+        assertThat(json(batch).at("/results/0/status").asInt()).isEqualTo(413);
+        assertThat(servers.gateway().writes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        IMPORT_ID + ", text/plain" + INCOMPLETE + ", text/plain" + INCOMPLETE,
+        "import-row-1, text/plain" + INCOMPLETE + ", text/plain",
+        "w, text/plain" + INCOMPLETE + INCOMPLETE + ", text/plain",
+        "w, " + INCOMPLETE + ", application/octet-stream"
+    })
+    void onlyAnImportStoresTheMarkThatLiftsTheLimitsOnSiblings(String writeId, String sent, String stored)
+            throws Exception {
+        HttpRequest.Builder put = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString("a"));
+
+        send(put.header("Content-Type", sent).header("Stator-Write-Id", writeId));
+        batch("{'op':'put','key':'cart','contentType':'%s','writeId':'%s','value':'YQ=='}".formatted(sent, writeId));
+
+        assertThat(servers.gateway().writes())
+                .map(each -> Spelled.typeOf(each.write()))
+                .containsExactly(stored, stored);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.stator.node.http.message.Target;
 import dev.stator.node.kernel.Gateway;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.ImportMarks;
 import dev.stator.node.message.Operation;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
@@ -294,7 +295,8 @@ public final class KeyResource {
     /** The content type of a put. It leaves room for the lifetime of a version that is to expire. */
     private static String contentType(HttpHeaders headers) throws Refused {
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
-        String type = given == null || given.isBlank() ? Headers.OCTET_STREAM.toString() : given;
+        String stored = given == null ? "" : ImportMarks.storedType(given, headers.get(Headers.WRITE_ID, ""));
+        String type = stored.isBlank() ? Headers.OCTET_STREAM.toString() : stored;
         boolean staysForEver = !RequestOptions.hasExpiry(headers);
         int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : StoredType.TTL_LENGTH_MAX);
         if (type.length() > lengthMax || !type.chars().allMatch(c -> c >= 0x20 && c < 0x7f)) {

@@ -4,6 +4,7 @@ import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.ImportMarks;
 import dev.stator.node.message.Operation;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.FieldChange;
@@ -13,8 +14,6 @@ import java.util.Optional;
 
 /** What sets a patch apart from a put in HTTP: its two formats, and its refusals (docs/API.md). */
 final class Patches {
-    private static final String IMPORT_WRITE_ID = "import-";
-
     /** The operation and the bytes of the write that a patch becomes. */
     record Content(Operation operation, byte[] bytes) {}
 
@@ -44,14 +43,11 @@ final class Patches {
         return new Content(new Operation.MergePatch(isScopeObject || isOnlyTtl), patch);
     }
 
-    /**
-     * Refuses a whole object that is larger than a value may be. Merges take an object beyond that, and its backup must
-     * be restorable, so the writes of imports are exempt. Imports of all releases have such write IDs.
-     */
+    /** Refuses a whole object that is larger than a value may be, unless an import writes it. */
     static Optional<WriteOutcome> tooLarge(ClientWrite write, HttpHeaders headers, int maxValueBytes) {
         if (write.bytes().length <= maxValueBytes
                 || !(write.operation() instanceof Operation.WholeObject)
-                || headers.get(Headers.WRITE_ID, "").startsWith(IMPORT_WRITE_ID)) {
+                || ImportMarks.isWriteId(headers.get(Headers.WRITE_ID, ""))) {
             return Optional.empty();
         }
         FieldChange.Size size = FieldChange.Size.ofWholeObject(write.bytes());
