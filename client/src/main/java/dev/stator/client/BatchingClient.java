@@ -55,6 +55,11 @@ public final class BatchingClient {
         return send(Query.touch(key, until), Results::ofTouch);
     }
 
+    /** See {@link StatorClient#delete(Key)}. */
+    public CompletableFuture<WriteResult> delete(Key key) {
+        return delete(key, WriteOptions.PLAIN);
+    }
+
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
         return send(client.write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
     }

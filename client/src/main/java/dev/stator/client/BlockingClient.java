@@ -66,6 +66,11 @@ public final class BlockingClient {
         return client.await(Query.touch(key, until), Results::ofTouch);
     }
 
+    /** See {@link StatorClient#delete(Key)}. */
+    public WriteResult delete(Key key) throws InterruptedException {
+        return delete(key, WriteOptions.PLAIN);
+    }
+
     public WriteResult delete(Key key, WriteOptions options) throws InterruptedException {
         return client.await(client.write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite);
     }

@@ -193,6 +193,11 @@ public final class StatorClient implements AutoCloseable {
         return send(Query.touch(key, until), Results::ofTouch, callbacks);
     }
 
+    /** Deletes a key without a context, so it removes the writes that were acknowledged before, seen or not. */
+    public CompletableFuture<WriteResult> delete(Key key) {
+        return delete(key, WriteOptions.PLAIN);
+    }
+
     public CompletableFuture<WriteResult> delete(Key key, WriteOptions options) {
         return send(write(HttpMethod.DELETE, key, options, Query.NO_BODY), Results::ofWrite, callbacks);
     }

@@ -100,6 +100,17 @@ class BatchesTest {
     }
 
     @Test
+    void deleteOfAKeyAloneHasNoContextAndNoCondition() throws Exception {
+        FakeNode node = node(each(operation -> WRITTEN));
+
+        WriteResult result = client(node).batching().delete(Key.of("a")).get();
+
+        assertThat(result).isInstanceOf(WriteResult.Written.class);
+        assertThat(operations(node).get(0).get("op").asText()).isEqualTo("delete");
+        assertThat(operations(node).get(0).fieldNames()).toIterable().containsOnly("op", "keyBase64", "writeId");
+    }
+
+    @Test
     void olderNodeRefusesOnlyThePatchOfABatch() throws Exception {
         String notAllowed = "{'detail':'any words','outcome':'not-applied'}";
         Map<String, FakeNode.Script> byMethod = Map.of("POST", FakeNode.status(400), "PATCH", (exchange, asked) -> {

@@ -101,6 +101,17 @@ class CallerTest {
     }
 
     @Test
+    void deleteOfAKeyAloneHasAWriteIdAndNoContext() throws Exception {
+        client.delete(KEY).get();
+        client.blocking().delete(KEY);
+
+        assertThat(node.asked()).hasSize(2).allSatisfy(asked -> {
+            assertThat(asked.method()).isEqualTo("DELETE");
+            assertThat(asked.headers()).containsKey("stator-write-id").doesNotContainKeys("stator-context", "if-match");
+        });
+    }
+
+    @Test
     void inputThatCannotBeSentIsNamed() {
         assertThatThrownBy(() -> client.blocking().fetch("/v1/keys/a b")).hasMessageContaining("percent-encoded");
     }
