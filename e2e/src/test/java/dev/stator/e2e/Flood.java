@@ -32,6 +32,7 @@ final class Flood implements AutoCloseable {
     private final Queue<String> refused = new ConcurrentLinkedQueue<>();
     private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unknown = new AtomicInteger();
+    private final AtomicInteger shed = new AtomicInteger();
     private int next;
 
     Flood(Cluster cluster) throws IOException, GeneralSecurityException {
@@ -95,6 +96,7 @@ final class Flood implements AutoCloseable {
                 && hasRetryAfter
                 && response.body().contains("not-applied")) {
             refused.add(key);
+            shed.addAndGet(response.body().contains("/problems/overloaded") ? 1 : 0);
         } else {
             wrong.add(key + ": " + response.statusCode() + " "
                     + response.headers().map() + " " + response.body());
@@ -105,13 +107,14 @@ final class Flood implements AutoCloseable {
         return acknowledged;
     }
 
-    int refused() {
-        return refused.size();
+    /** Returns the keys of all puts that were refused as not applied, for any reason. */
+    Collection<String> refused() {
+        return refused;
     }
 
-    /** Returns the first refused keys. */
-    List<String> refusedKeys(int countMax) {
-        return refused.stream().limit(countMax).toList();
+    /** Returns how many puts were refused with the problem {@code overloaded}. */
+    int shed() {
+        return shed.get();
     }
 
     /** Returns answers that are neither an acknowledgement, nor a refusal with a time to retry, nor "unknown". */
@@ -121,8 +124,8 @@ final class Flood implements AutoCloseable {
 
     @Override
     public String toString() {
-        return acknowledged.size() + " acknowledged, " + refused.size() + " refused, " + unknown + " unknown, "
-                + wrong.size() + " wrong answers";
+        return acknowledged.size() + " acknowledged, " + refused.size() + " refused (" + shed + " as overloaded), "
+                + unknown + " unknown, " + wrong.size() + " wrong answers";
     }
 
     /** A client of this kind ends when the last reference to it is gone. */

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Injects faults of a machine into single nodes: a wrong wall clock, and failing fsyncs. The library {@code faults.c}
+ * Injects faults of a machine into single nodes: a wrong wall clock, and failing or slow fsyncs. The library {@code faults.c}
  * intercepts calls of the processes to the C library; the product itself has no code for this. Needs Linux and a C
  * compiler.
  */
@@ -26,7 +26,8 @@ final class MachineFaults {
     private static final int DRIFT = 8;
     private static final int FAILING = 16;
     private static final int FAILED = 24;
-    private static final int BYTES = 32;
+    private static final int DELAY = 32;
+    private static final int BYTES = 40;
 
     private final Path library;
     private final Path orders;
@@ -58,7 +59,7 @@ final class MachineFaults {
 
     void assumePossible() {
         assumeThat(Files.exists(library))
-                .as("wrong clocks and failing fsyncs need Linux and a C compiler, cc")
+                .as("wrong clocks and failing or slow fsyncs need Linux and a C compiler, cc")
                 .isTrue();
     }
 
@@ -85,6 +86,11 @@ final class MachineFaults {
     /** Lets the node's next {@code count} fsyncs fail with EIO. Later ones succeed. */
     void fsyncsFail(String node, int count) throws IOException {
         write(node, FAILING, count);
+    }
+
+    /** Lets each further fsync of the node take longer by this time. */
+    void fsyncsAreDelayed(String node, Duration time) throws IOException {
+        write(node, DELAY, time.toNanos());
     }
 
     /** Returns how many fsyncs of the node have failed. */

@@ -1,12 +1,13 @@
 /*
- * What a test lets happen to one process: its wall clock is off or runs at another speed, and fsyncs fail. Loaded by LD_PRELOAD into every
- * process of a test's cluster; wakes only in a node whose name, the directory of its node.properties, has a file in $STATOR_TEST_FAULTS.
- * The file is the orders, in memory that test and node share:
+ * What a test lets happen to one process: its wall clock is off or runs at another speed, and fsyncs fail or are slow. Loaded by LD_PRELOAD
+ * into every process of a test's cluster; wakes only in a node whose name, the directory of its node.properties, has a file in
+ * $STATOR_TEST_FAULTS. The file is the orders, in memory that test and node share:
  *
  *   int64 nanoseconds that the wall clock is ahead
  *   int64 parts of a thousand million that it runs too fast, from the start of the process on
  *   int64 how many of the next fsyncs fail with EIO, each once
  *   int64 how many have failed (told by the node)
+ *   int64 nanoseconds that each fsync takes longer
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -26,6 +27,7 @@ struct orders {
     volatile int64_t drift;
     volatile int64_t failing;
     volatile int64_t failed;
+    volatile int64_t delay;
 };
 
 static struct orders *orders;
@@ -115,10 +117,18 @@ static int fails(void) {
     return 0;
 }
 
+static void delay(void) {
+    int64_t nanos = orders == NULL ? 0 : orders->delay;
+    struct timespec left = {nanos / 1000000000LL, nanos % 1000000000LL};
+    while (nanos > 0 && nanosleep(&left, &left) != 0 && errno == EINTR) {}
+}
+
 int fsync(int file) {
+    delay();
     return fails() ? -1 : real_fsync(file);
 }
 
 int fdatasync(int file) {
+    delay();
     return fails() ? -1 : real_fdatasync(file);
 }
