@@ -34,7 +34,7 @@ final class Backups {
      *
      * @param mayBeginChain false for the last backup of a run, so that its restore reads a chain
      */
-    void make(long hintsDeliveredMillis, boolean mayBeginChain) throws IOException, InterruptedException {
+    void make(long recoveredMillis, boolean mayBeginChain) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("backup", "--to", place.toString(), "--keep", "1"));
         if (mayBeginChain && made % 2 == 1) {
             words.add("--full");
@@ -42,7 +42,7 @@ final class Backups {
         long begun = System.currentTimeMillis();
         Subprocess backup = store.command(words.toArray(String[]::new));
         backup.await();
-        last = Optional.of(Reading.between(SOURCE, begun, System.currentTimeMillis(), hintsDeliveredMillis));
+        last = Optional.of(Reading.between(SOURCE, Region.MAIN, begun, System.currentTimeMillis(), recoveredMillis));
         made++;
         for (String line : Files.readAllLines(backup.output())) {
             if (line.startsWith("stator: warning")) {

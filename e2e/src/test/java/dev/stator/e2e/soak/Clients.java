@@ -1,8 +1,9 @@
 package dev.stator.e2e.soak;
 
-import dev.stator.client.ClientConfig;
 import dev.stator.client.StatorClient;
 import dev.stator.e2e.large.JobFailure;
+import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,26 +13,37 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Begins operations at a fixed rate, each on a thread of its own, so a slow request delays no other one. A key has one
- * operation at a time. The Java client has its default settings.
+ * Begins operations at a fixed rate, each on a thread of its own, so a slow request delays no other one. An operation
+ * on a shared key starts two clients of the main store and one of the linked store at once. Any other key has one
+ * operation at a time, in the main store. The Java client has its default settings.
  */
 final class Clients implements AutoCloseable {
     private static final long WARM_UP_SECONDS = 60;
     private static final long END_SECONDS = 60;
 
-    private final StatorClient client;
+    /** One put of a shared value in so many goes to the other store than its get. */
+    private static final int PUTS_PER_MOVE = 4;
+
+    private final StatorClient mainConnections;
+    private final StatorClient linkedConnections;
+    private final StoreClient main;
+    private final StoreClient linked;
     private final KeySpace keys;
-    private final Traffic traffic;
-    private final Findings findings;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private volatile long hintsDeliveredMillis;
+    private volatile long recoveredMillis;
 
-    Clients(ClientConfig config, KeySpace keys, Traffic traffic, Findings findings) {
-        this.client = StatorClient.open(config);
+    /** The linked store has one node, so its requests may fail from a stop of that node until the next recovery. */
+    Clients(Stores stores, KeySpace keys, Traffic mainTraffic, Traffic linkedTraffic, Findings findings)
+            throws IOException {
+        this.mainConnections =
+                StatorClient.open(stores.main().clientConfig(stores.main().nodes()));
+        this.linkedConnections =
+                StatorClient.open(stores.linked().clientConfig(stores.linked().nodes()));
+        this.main = new StoreClient(Region.MAIN, mainConnections.blocking(), mainTraffic, findings, millis -> true);
+        this.linked = new StoreClient(
+                Region.LINKED, linkedConnections.blocking(), linkedTraffic, findings, stores::isLinkedUpSince);
         this.keys = keys;
-        this.traffic = traffic;
-        this.findings = findings;
     }
 
     /**
@@ -51,13 +63,13 @@ final class Clients implements AutoCloseable {
         TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
     }
 
-    /** Tells that the hints of all writes before this time are delivered. */
-    void hintsDelivered(long millis) {
-        hintsDeliveredMillis = millis;
+    /** Tells when the stores have recovered, as {@link Health#await} has found. */
+    void recovered(long millis) {
+        recoveredMillis = millis;
     }
 
-    long hintsDeliveredMillis() {
-        return hintsDeliveredMillis;
+    long recoveredMillis() {
+        return recoveredMillis;
     }
 
     /** Throws if a client has ended with an exception, since its key is then unchecked. */
@@ -69,20 +81,40 @@ final class Clients implements AutoCloseable {
 
     /** If the chosen key is in use, another key takes its turn. */
     private void begin(SplittableRandom random) {
-        while (!threads.isShutdown()) {
+        boolean hasBegun = false;
+        while (!hasBegun && !threads.isShutdown()) {
             Family family = Family.choose(random);
             Operation operation = family.chooseOperation(random);
-            KnownKey key = keys.choose(family, operation, random);
-            if (key.claim()) {
-                Requests requests =
-                        new Requests(client.blocking(), traffic, findings, key, random.split(), hintsDeliveredMillis);
-                run(() -> {
-                    requests.run(operation);
-                    key.release();
-                });
-                return;
-            }
+            hasBegun = begin(keys.choose(family, operation, random), operation, random);
         }
+    }
+
+    private boolean begin(CheckedKey chosen, Operation operation, SplittableRandom random) {
+        long recovered = recoveredMillis;
+        if (chosen instanceof KnownKey key) {
+            if (!key.claim()) {
+                return false;
+            }
+            Requests requests = new Requests(main, key, random.split(), recovered);
+            run(() -> {
+                requests.run(operation);
+                key.release();
+            });
+        } else if (chosen instanceof SharedCart cart) {
+            for (StoreClient client : List.of(main, main, linked)) {
+                SplittableRandom own = random.split();
+                run(() -> cart.shop(client, own, recovered));
+            }
+        } else if (chosen instanceof SharedValue value) {
+            for (StoreClient reader : List.of(main, main, linked)) {
+                StoreClient other = reader.region() == Region.MAIN ? linked : main;
+                StoreClient writer = random.nextInt(PUTS_PER_MOVE) == 0 ? other : reader;
+                run(() -> value.update(reader, writer, recovered));
+            }
+        } else {
+            throw new IllegalStateException("no operation on " + chosen);
+        }
+        return true;
     }
 
     private void run(Task task) {
@@ -111,7 +143,8 @@ final class Clients implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
-        client.close();
+        mainConnections.close();
+        linkedConnections.close();
     }
 
     private interface Task {

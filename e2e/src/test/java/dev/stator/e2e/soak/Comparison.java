@@ -76,8 +76,8 @@ final class Comparison {
             OptionalInt number = family.numberOf(key.key());
             if (number.isPresent()) {
                 listed.computeIfAbsent(family, unused -> new BitSet()).set(number.getAsInt());
-                List<KnownKey.Version> versions = key.versions().stream()
-                        .map(version -> new KnownKey.Version(version.value(), version.expires()))
+                List<Version> versions = key.versions().stream()
+                        .map(version -> new Version(version.value(), version.expires()))
                         .toList();
                 keys.lookUp(family, number.getAsInt()).check(versions, reading, findings);
                 return;
@@ -96,8 +96,8 @@ final class Comparison {
         int purged = 0;
         try (StatorClient client = open(store)) {
             for (int number = 0; number < sessions; number += 1 + sessions / SESSIONS_SAMPLED) {
-                KnownKey key = keys.lookUp(Family.SESSION, number);
-                if (key.histories().get(0).hasHadValue()) {
+                if (keys.lookUp(Family.SESSION, number) instanceof KnownKey key
+                        && key.histories().get(0).hasHadValue()) {
                     written++;
                     purged += client.blocking().get(key.key()) instanceof ReadResult.NotFound none && !none.deleted()
                             ? 1

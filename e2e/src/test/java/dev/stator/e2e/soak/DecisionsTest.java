@@ -2,6 +2,9 @@ package dev.stator.e2e.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.client.Context;
+import dev.stator.client.WriteOptions;
+import dev.stator.client.WriteResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,10 +75,22 @@ class DecisionsTest {
 
         for (byte[] bytes : List.of(changed, foreign)) {
             key.check(
-                    List.of(new KnownKey.Version(bytes, Optional.empty())), Reading.between("get", 1, 2, 0), findings);
+                    List.of(new Version(bytes, Optional.empty())),
+                    Reading.between("get", Region.MAIN, 1, 2, 0),
+                    findings);
         }
 
         assertThat(findings.summary()).contains("2 values were never written: 2 in get");
+    }
+
+    @Test
+    void copiesAndContextOfAWriteTellWhichOwnersItHasSeen() {
+        WriteOptions withContext = WriteOptions.PLAIN.withContext(new Context("seen"));
+
+        assertThat(witnesses("owners=2; hinted=1", WriteOptions.PLAIN)).isEqualTo(Knowledge.Witnesses.QUORUM);
+        assertThat(witnesses("owners=1; hinted=1", WriteOptions.PLAIN)).isEqualTo(Knowledge.Witnesses.ONE_OWNER);
+        assertThat(witnesses("owners=0; hinted=2", WriteOptions.PLAIN)).isEqualTo(Knowledge.Witnesses.NONE);
+        assertThat(witnesses("owners=0; hinted=2", withContext)).isEqualTo(Knowledge.Witnesses.QUORUM);
     }
 
     @Test
@@ -85,6 +100,13 @@ class DecisionsTest {
 
             assertThat(mutant.applyTo(source)).isNotEqualTo(source);
         }
+    }
+
+    private static Knowledge.Witnesses witnesses(String copies, WriteOptions options) {
+        WriteResult written = new WriteResult.Written(Optional.empty(), "", 1, copies + "; required=2", 1);
+        return Write.of(1, options, Set.of(), new StoreClient.Answered<>(written, 0, 1), 0)
+                .knowledge()
+                .witnesses();
     }
 
     private static List<Schedule.Step> round(long seed) {

@@ -20,19 +20,25 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** The kinds of keys, each with its share of the requests and the weights of its operations. */
+/** The kinds of keys, each with its share of the operations and their weights. */
 enum Family {
     /** The loaded keys, which hold nearly all data. */
-    LOADED("key-", 30, Map.of(GET, 40, PUT, 38, UPDATE, 10, PUT_FOR_A_DAY, 4, TOUCH, 4, DELETE, 4)),
+    LOADED("key-", 29, Map.of(GET, 40, PUT, 38, UPDATE, 10, PUT_FOR_A_DAY, 4, TOUCH, 4, DELETE, 4)),
 
     /** A few keys that are written during every fault, and by every process of their owners. */
     HOT("hot-", 5, Map.of(GET, 30, PUT, 20, UPDATE, 25, PUT_WITH_TTL, 10, TOUCH, 5, DELETE, 5, DELETE_SEEN, 5)),
 
     /** Objects, of which some fields expire. */
-    CART("cart-", 15, Map.of(GET, 35, PATCH, 50, TOUCH, 10, DELETE, 3, DELETE_SEEN, 2)),
+    CART("cart-", 14, Map.of(GET, 35, PATCH, 50, TOUCH, 10, DELETE, 3, DELETE_SEEN, 2)),
 
     /** Keys that are used for half a minute and never again, so that only a purge frees their space. */
-    SESSION("session-", 50, Map.of(GET, 25, PUT_WITH_TTL, 45, TOUCH, 20, DELETE, 6, DELETE_SEEN, 4));
+    SESSION("session-", 50, Map.of(GET, 25, PUT_WITH_TTL, 45, TOUCH, 20, DELETE, 6, DELETE_SEEN, 4)),
+
+    /** Objects that clients of both stores patch at once. */
+    SHARED_CART("shared-cart-", 1, Map.of(PATCH, 1)),
+
+    /** Values that clients of both stores get, merge and put at once. */
+    SHARED_VALUE("shared-value-", 1, Map.of(UPDATE, 1));
 
     private static final int DIGITS = 10;
 

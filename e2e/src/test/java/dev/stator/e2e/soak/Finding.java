@@ -9,7 +9,7 @@ enum Finding {
     FAILED_REQUEST("requests have failed"),
     ERROR("errors of nodes and warnings of backups were reported"),
     GROWTH("resources have grown beyond their bounds"),
-    EARLIER_ATTEMPT("reads have shown a retried, unknown or hinted write after a later one, as CONSISTENCY.md allows");
+    EXCUSED("reads have shown a value that a later write could not see, as CONSISTENCY.md allows");
 
     private final String summary;
 
@@ -22,6 +22,6 @@ enum Finding {
     }
 
     boolean isFailure() {
-        return this != EARLIER_ATTEMPT;
+        return this != EXCUSED;
     }
 }

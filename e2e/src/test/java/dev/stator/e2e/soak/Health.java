@@ -46,7 +46,8 @@ final class Health {
     /**
      * Waits until all nodes reach each other, have no hints, moves or comparisons left, and the link is in step.
      *
-     * @return a time before which all hints are delivered
+     * @return the time of the recovery. The hints of all earlier writes are delivered, and both stores have the writes
+     *     that are older than it by {@link Region#LAG_MILLIS_MAX}
      */
     long await() throws IOException, InterruptedException {
         AtomicLong asked = new AtomicLong();
@@ -58,6 +59,7 @@ final class Health {
             }
             return obstacle;
         });
+        stores.recovered();
         checkMetrics(stores.main());
         checkMetrics(stores.linked());
         return asked.get();

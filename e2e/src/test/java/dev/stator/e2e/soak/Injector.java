@@ -43,7 +43,7 @@ final class Injector {
         this.commands = commands;
     }
 
-    void inject(Schedule.Step step, long hintsDeliveredMillis) throws IOException, InterruptedException {
+    void inject(Schedule.Step step, long recoveredMillis) throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(step.seed());
         List<Node> nodes = stores.main().nodes();
         int seconds = random.nextInt(settings.faultSecondsMax() / 5, settings.faultSecondsMax() + 1);
@@ -63,14 +63,14 @@ final class Injector {
             case WEIGHT -> changeWeight(random, nodes.size());
             case BACKUP -> {
                 Progress.say("backing up");
-                backups.make(hintsDeliveredMillis, true);
+                backups.make(recoveredMillis, true);
             }
         }
     }
 
     private void kill(LocalStore store, Node node, int seconds) throws IOException, InterruptedException {
         Progress.say("killing %s for %d s", node.name(), seconds);
-        store.command("stop", node.name(), "--kill").await();
+        stores.stop(store, node.name(), "--kill");
         TimeUnit.SECONDS.sleep(seconds);
         stores.start(store, node.name());
     }
@@ -126,7 +126,7 @@ final class Injector {
 
     private void wipe(Node node, int nodes) throws IOException, InterruptedException {
         Progress.say("wiping the disk of %s", node.name());
-        stores.main().command("stop", node.name(), "--kill").await();
+        stores.stop(stores.main(), node.name(), "--kill");
         stores.start(stores.main(), node.name(), "--wipe");
         stores.apply(nodes, weights);
     }

@@ -21,13 +21,18 @@ final class KeySpace {
     /** One get of a session in so many is of any earlier session. */
     private static final int GETS_PER_ENDED_SESSION = 4;
 
+    /** Each shared key has its turn about once in so many seconds, at any rate. */
+    private static final int SHARED_TURN_SECONDS = 8;
+
     private final DataSet loaded;
+    private final int requestsPerSecond;
     private final int sessionsInUse;
-    private final Map<Family, Map<Integer, KnownKey>> used = new EnumMap<>(Family.class);
+    private final Map<Family, Map<Integer, CheckedKey>> used = new EnumMap<>(Family.class);
     private final AtomicLong sessionChoices = new AtomicLong();
 
     KeySpace(DataSet loaded, int requestsPerSecond) {
         this.loaded = loaded;
+        this.requestsPerSecond = requestsPerSecond;
         this.sessionsInUse =
                 Math.max(HOT_KEYS, Family.SESSION.shareOf(requestsPerSecond * SESSION_SECONDS) / CHOICES_PER_SESSION);
         Stream.of(Family.values()).forEach(family -> used.put(family, new ConcurrentHashMap<>()));
@@ -40,27 +45,35 @@ final class KeySpace {
             case HOT -> HOT_KEYS;
             case CART -> CARTS;
             case SESSION -> sessionsInUse + (int) (sessionChoices.get() / CHOICES_PER_SESSION);
+            case SHARED_CART, SHARED_VALUE -> Math.max(1, family.shareOf(requestsPerSecond * SHARED_TURN_SECONDS));
         };
     }
 
-    KnownKey choose(Family family, Operation operation, SplittableRandom random) {
+    CheckedKey choose(Family family, Operation operation, SplittableRandom random) {
         int first = 0;
         if (family == Family.SESSION) {
             sessionChoices.incrementAndGet();
             boolean isAny = operation == Operation.GET && random.nextInt(GETS_PER_ENDED_SESSION) == 0;
             first = isAny ? 0 : count(family) - sessionsInUse;
         }
-        return usedOf(family)
-                .computeIfAbsent(random.nextInt(first, count(family)), number -> new KnownKey(family, number, loaded));
+        return usedOf(family).computeIfAbsent(random.nextInt(first, count(family)), number -> unused(family, number));
     }
 
     /** A key that no client has used takes no memory after this call either. */
-    KnownKey lookUp(Family family, int number) {
-        KnownKey key = usedOf(family).get(number);
-        return key == null ? new KnownKey(family, number, loaded) : key;
+    CheckedKey lookUp(Family family, int number) {
+        CheckedKey key = usedOf(family).get(number);
+        return key == null ? unused(family, number) : key;
     }
 
-    private Map<Integer, KnownKey> usedOf(Family family) {
+    private CheckedKey unused(Family family, int number) {
+        return switch (family) {
+            case LOADED, HOT, CART, SESSION -> new KnownKey(family, number, loaded);
+            case SHARED_CART -> new SharedCart(family.key(number));
+            case SHARED_VALUE -> new SharedValue(family.key(number));
+        };
+    }
+
+    private Map<Integer, CheckedKey> usedOf(Family family) {
         return Objects.requireNonNull(used.get(family));
     }
 }

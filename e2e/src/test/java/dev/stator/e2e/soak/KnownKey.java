@@ -9,10 +9,9 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -21,15 +20,11 @@ import java.util.stream.Stream;
  * A key with the {@link History} of its value, or of each of its fields. Each value carries the number of its write,
  * and its other bytes follow from that number and the key. The thread that has {@link #claim claimed} the key uses it.
  */
-final class KnownKey {
+final class KnownKey implements CheckedKey {
     static final int FIELDS = 8;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int VALUE_BYTES_MIN = 100;
-
-    /** One version as a get or a list returns it. */
-    @SuppressWarnings("ArrayRecordComponent") // versions are not compared
-    record Version(byte[] bytes, Optional<Instant> expires) {}
 
     private final Family family;
     private final int number;
@@ -80,15 +75,19 @@ final class KnownKey {
         return ByteBuffer.wrap(value).putLong(valueNumber).array();
     }
 
-    /** Reports each rule that these versions break. */
-    void check(List<Version> versions, Reading reading, Findings findings) {
+    @Override
+    public void check(List<Version> versions, Reading reading, Findings findings) {
+        checkedValues(versions, reading, findings);
+    }
+
+    /** Checks the versions, and returns the numbers that they have for each history. */
+    List<Set<Long>> checkedValues(List<Version> versions, Reading reading, Findings findings) {
         List<List<History.Shown>> shown = Stream.<List<History.Shown>>generate(ArrayList::new)
                 .limit(histories.size())
                 .toList();
         for (Version version : versions) {
             if (!(family == Family.CART ? addFields(version, shown) : addValue(version, shown.get(0)))) {
-                String hex = HexFormat.of().formatHex(version.bytes(), 0, Math.min(64, version.bytes().length));
-                findings.add(Finding.WRONG_VALUE, reading.source(), key() + " begins with " + hex);
+                findings.add(Finding.WRONG_VALUE, reading.source(), key() + " begins with " + version.beginning());
             }
         }
         for (int index = 0; index < histories.size(); index++) {
@@ -101,7 +100,9 @@ final class KnownKey {
                         name + " shows " + shown.get(index) + " at " + Instant.ofEpochMilli(reading.stateFromMillis())
                                 + history.describe(shown.get(index), reading));
             }
+            history.remember(shown.get(index), reading);
         }
+        return shown.stream().map(History::valuesOf).toList();
     }
 
     /** Returns false for bytes that no write had. */

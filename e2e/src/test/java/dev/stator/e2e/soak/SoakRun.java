@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,9 +42,6 @@ final class SoakRun extends WorkDirectory {
     private static final long SAMPLE_MILLIS_MIN = 2_000;
     private static final long LIMIT_MILLIS = 200;
 
-    /** A link that is in step has delivered every write that is older than this. */
-    private static final Duration LAG_MAX = Duration.ofSeconds(10);
-
     private final Settings settings;
     private final Path results;
     private final boolean keepsData;
@@ -57,6 +53,7 @@ final class SoakRun extends WorkDirectory {
     private final KeySpace keys;
     private final ControlGroups limits;
     private final Traffic traffic = new Traffic();
+    private final Traffic linkedTraffic = new Traffic();
     private final ScheduledExecutorService timers = Executors.newScheduledThreadPool(2);
     private final List<String> report = new ArrayList<>();
 
@@ -100,6 +97,9 @@ final class SoakRun extends WorkDirectory {
         timeline.draw();
         report.add(timeline.summary());
         report.add(traffic.summary());
+        int failures = linkedTraffic.take().failures();
+        report.add("the linked store, which may fail while its node restarts: " + failures + " failed of "
+                + linkedTraffic.summary());
         judgeResources(timeline.underLoad());
         compare();
         end(limiting);
@@ -140,8 +140,7 @@ final class SoakRun extends WorkDirectory {
         SplittableRandom random = new SplittableRandom(settings.seed());
         Schedule schedule = new Schedule(settings, random.split());
         Injector injector = new Injector(settings, stores, backups, new Firewall(commands, path()), commands);
-        try (Clients clients =
-                new Clients(stores.main().clientConfig(stores.main().nodes()), keys, traffic, findings)) {
+        try (Clients clients = new Clients(stores, keys, traffic, linkedTraffic, findings)) {
             Progress.say("the clients begin, and raise their rate to %d a second", settings.requestsPerSecond());
             double begun = timeline.seconds();
             clients.start(settings.requestsPerSecond(), random.split());
@@ -154,12 +153,12 @@ final class SoakRun extends WorkDirectory {
                                 clients,
                                 timeline,
                                 step.fault().word(),
-                                () -> injector.inject(step, clients.hintsDeliveredMillis()));
+                                () -> injector.inject(step, clients.recoveredMillis()));
                     }
                 }
             }
             Progress.say("making the last backup");
-            step(clients, timeline, Fault.BACKUP.word(), () -> backups.make(clients.hintsDeliveredMillis(), false));
+            step(clients, timeline, Fault.BACKUP.word(), () -> backups.make(clients.recoveredMillis(), false));
             clients.stop();
         }
     }
@@ -187,7 +186,7 @@ final class SoakRun extends WorkDirectory {
     /** The stores then serve for a while without a fault, in which the purge can proceed. */
     private void recover(Clients clients, Timeline timeline, double begun) throws IOException, InterruptedException {
         double ended = timeline.seconds();
-        clients.hintsDelivered(health.await());
+        clients.recovered(health.await());
         double recovered = timeline.seconds();
         TimeUnit.SECONDS.sleep(settings.faultSecondsMax() / 4);
         clients.requireRunning();
@@ -211,12 +210,13 @@ final class SoakRun extends WorkDirectory {
     private void compare() throws IOException, InterruptedException {
         Progress.say("the clients have stopped; comparing the stores with what they know");
         long stopped = System.currentTimeMillis();
-        Thread.sleep(LAG_MAX.toMillis());
-        long hintsDelivered = health.await();
+        Thread.sleep(Region.LAG_MILLIS_MAX);
+        long recovered = health.await();
         Comparison comparison = new Comparison(keys, findings);
         for (LocalStore store : List.of(stores.main(), stores.linked())) {
             String name = "the " + store.directory().getFileName() + " store";
-            note(comparison.run(store, Reading.between(name, stopped, stopped, hintsDelivered)));
+            Region region = store.equals(stores.main()) ? Region.MAIN : Region.LINKED;
+            note(comparison.run(store, Reading.between(name, region, stopped, stopped, recovered)));
             double purged = comparison.purgedShare(store);
             String sentence =
                     name + " has purged " + Math.round(100 * purged) + " % of the first third of the sessions";

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The store of five nodes that the clients use, and the store of one node that is linked to it.
+ * The store of five nodes that most clients use, and the store of one node that is linked to it.
  *
  * <p>The release's {@code stator up} supervises the nodes until the end. Java reads a file of options at each start of
  * a node, and its class path there replaces the release's. So a restart upgrades one node.
@@ -30,6 +30,7 @@ final class Stores {
     private final LocalStore main;
     private final LocalStore linked;
     private final LocalStore restored;
+    private volatile long linkedUpSinceMillis;
 
     Stores(Settings settings, Programs programs, RunningCommands commands, Path directory) throws IOException {
         this.settings = settings;
@@ -88,7 +89,7 @@ final class Stores {
     /** Restarts one node as the checkout's program. */
     void upgrade(LocalStore store, String name) throws IOException, InterruptedException {
         Path jar = programs.nodeJar();
-        store.command("stop", name).await();
+        stop(store, name);
         Files.writeString(javaOptions, "-cp '" + jar + "'");
         start(store, name);
         if (!Proc.descriptors(node(store, name).pid()).contains(jar.toString())) {
@@ -96,9 +97,32 @@ final class Stores {
         }
     }
 
+    /** Returns once the node has exited. */
+    void stop(LocalStore store, String name, String... flags) throws IOException, InterruptedException {
+        if (store.equals(linked)) {
+            linkedUpSinceMillis = Long.MAX_VALUE;
+        }
+        run(store, "stop", name, flags);
+    }
+
     /** Returns once the node serves. */
     void start(LocalStore store, String name, String... flags) throws IOException, InterruptedException {
-        store.command(Stream.concat(Stream.of("start", name), Stream.of(flags)).toArray(String[]::new))
+        run(store, "start", name, flags);
+    }
+
+    /** Notes that the stores have recovered. A node that has just started may be too slow for its first clients. */
+    void recovered() {
+        linkedUpSinceMillis = Math.min(linkedUpSinceMillis, System.currentTimeMillis());
+    }
+
+    /** Returns whether the linked store had recovered from the last stop of its node by then. Any thread may ask. */
+    boolean isLinkedUpSince(long millis) {
+        return linkedUpSinceMillis <= millis;
+    }
+
+    private static void run(LocalStore store, String command, String name, String... flags)
+            throws IOException, InterruptedException {
+        store.command(Stream.concat(Stream.of(command, name), Stream.of(flags)).toArray(String[]::new))
                 .await();
     }
 
