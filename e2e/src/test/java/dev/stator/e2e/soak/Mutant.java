@@ -24,6 +24,14 @@ enum Mutant {
     /** A delete without a context is acknowledged, and deletes nothing. */
     LOST_DELETE("node", "coordinator/WriteDecision", "asked.isEnough() && all.isAbsent()) {", "asked.isEnough()) {"),
 
+    /** A write with a context also replaces the concurrent versions that its coordinator has. */
+    LOST_SIBLING(
+            "node",
+            "version/KeyState",
+            "DottedSet covered = covering(context);\n        Version made",
+            "DottedSet covered = context.dots().isEmpty() ? context.dots() : known.union(covering(context));"
+                    + " Version made"),
+
     /** An incremental backup copies no key that an ancestor has. */
     STALE_BACKUP("cli", "backup/format/KeyList", "sum == listedSum && sum != UNKNOWN_SUM", "sum != UNKNOWN_SUM");
 

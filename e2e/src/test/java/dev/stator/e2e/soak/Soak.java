@@ -88,7 +88,7 @@ public final class Soak implements Callable<Integer> {
             paramLabel = "MUTANT",
             showDefaultValue = CommandLine.Help.Visibility.NEVER,
             description = "Upgrade to a program with these mistakes, which the run must find: lost-touch,"
-                    + " lost-delete or stale-backup.")
+                    + " lost-delete, lost-sibling or stale-backup.")
     private List<Mutant> mutants = List.of();
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Holds the data during a run, and the results.")

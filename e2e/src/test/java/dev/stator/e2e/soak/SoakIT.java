@@ -33,12 +33,14 @@ class SoakIT {
     }
 
     @Test
-    void lostTouchesAndDeletesAreFoundInRequestsAndInBothStores() throws IOException {
-        Shell.Result result = soak("--minutes 1 --gigabytes 0.01 --faults pause --mutants lost-touch,lost-delete");
+    void lostTouchesDeletesAndSiblingsAreFoundInRequestsAndInBothStores() throws IOException {
+        Shell.Result result =
+                soak("--minutes 1 --gigabytes 0.01 --faults pause --mutants lost-touch,lost-delete,lost-sibling");
 
         assertThat(result.exit()).isOne();
         assertThat(line(result, Finding.WRONG_EXPIRY)).contains("in requests");
         assertThat(line(result, Finding.RETURNED)).contains("in requests", "in the main store", "in the linked store");
+        assertThat(line(result, Finding.LOST)).contains("in " + SharedKey.SOURCE);
     }
 
     @Test
