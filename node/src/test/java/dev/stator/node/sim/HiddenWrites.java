@@ -5,26 +5,21 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
 
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
-import dev.stator.node.version.Dot;
 import dev.stator.node.version.DottedSet;
-import dev.stator.node.version.StoredRecord;
-import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * Checks that full disks hide no write (PROTOCOL rule 36), in swarms without other faults. After a write that was
- * acknowledged with hints:
+ * Checks that requests know the writes that were acknowledged before them (PROTOCOL rules 36 and 44):
  *
  * <ol>
- *   <li>A read knows it, where R+W>N.
- *   <li>A delete does not find that there is nothing to delete.
- *   <li>A put or delete without a context replaces it, if its timeout leaves time for the answers.
+ *   <li>Under all faults, a put, patch or delete without a context knows each earlier write that W owners have
+ *       acknowledged. {@link Questions#excuse} has the one exception.
+ *   <li>While full disks are the only fault, it also knows the writes that hints have acknowledged. So do a read,
+ *       where R+W>N, and a delete that finds nothing to delete.
  * </ol>
  */
 final class HiddenWrites implements Checker {
@@ -34,19 +29,19 @@ final class HiddenWrites implements Checker {
     /** A forwarded write is decided within a fifth of its time, and has asked fallbacks and then owners by then. */
     private static final int ROUND_TRIPS_MIN = 20;
 
-    private record Hinted(Operation operation, UserWrite write) {}
+    private record Acknowledged(Operation operation, UserWrite write) {}
 
     private final History history;
-    private final Swarm swarm;
-    private final VersionRegistry registry;
+    private final SimCluster cluster;
+    private final Questions questions;
     private final Purges purges;
-    private final Map<Key, List<Hinted>> hinted = new HashMap<>();
-    private final Map<Key, Set<Dot>> made = new HashMap<>();
+    private final Map<Key, List<Acknowledged>> byOwners = new HashMap<>();
+    private final Map<Key, List<Acknowledged>> byHints = new HashMap<>();
 
-    HiddenWrites(History history, Swarm swarm, VersionRegistry registry, Purges purges) {
+    HiddenWrites(History history, SimCluster cluster, Questions questions, Purges purges) {
         this.history = history;
-        this.swarm = swarm;
-        this.registry = registry;
+        this.cluster = cluster;
+        this.questions = questions;
         this.purges = purges;
     }
 
@@ -54,41 +49,62 @@ final class HiddenWrites implements Checker {
     public void onEnd(Operation operation) {
         UserWrite write = operation.write();
         if (write != null && operation.outcome() instanceof WriteOutcome.Written written) {
-            if (swarm.onlyFillsDisks() && written.owners() < written.required()) {
-                hinted.computeIfAbsent(operation.key(), any -> new ArrayList<>())
-                        .add(new Hinted(operation, write));
+            if (cluster.isInQuorum(operation)) {
+                of(operation.key(), byOwners).add(new Acknowledged(operation, write));
+            } else if (cluster.swarm().onlyFillsDisks() && written.owners() < written.required()) {
+                of(operation.key(), byHints).add(new Acknowledged(operation, write));
             }
-        } else if (operation.read() instanceof ReadOutcome.Answer answer && swarm.readsSeeWrites()) {
-            check(operation, answer.state().known(), "a read sees writes for full owners");
+        } else if (operation.read() instanceof ReadOutcome.Answer answer
+                && cluster.swarm().readsSeeWrites()) {
+            checkHinted(operation, answer.state().known(), "a read sees writes for full owners");
         } else if (operation.outcome() instanceof WriteOutcome.NothingToDelete) {
-            check(operation, DottedSet.EMPTY, "a delete finds writes for full owners");
+            checkHinted(operation, DottedSet.EMPTY, "a delete finds writes for full owners");
         }
     }
 
-    /** The first record with a version is that of its coordinator. */
-    @Override
-    public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
-        for (Version version : after.state().live()) {
-            if (made.computeIfAbsent(key, any -> new HashSet<>()).add(version.dot())) {
-                registry.authorOf(version.sibling())
-                        .filter(write ->
-                                write.isPlain() && write.tries().stream().allMatch(this::hasTime))
-                        .ifPresent(write -> check(
-                                write.tries().get(0),
-                                after.state().known(),
-                                "a plain write replaces writes for full owners"));
+    private static List<Acknowledged> of(Key key, Map<Key, List<Acknowledged>> writes) {
+        return writes.computeIfAbsent(key, any -> new ArrayList<>());
+    }
+
+    /** A coordinator has made a version of the write, and now knows these dots. */
+    void decided(SimNode coordinator, UserWrite write, DottedSet known) {
+        if (!write.isPlain() || write.tries().isEmpty()) {
+            return;
+        }
+        Operation first = write.tries().get(0);
+        if (write.tries().stream().allMatch(this::hasTimeForHints)) {
+            checkHinted(first, known, "a plain write replaces writes for full owners");
+        }
+        DottedSet withPurged = known.union(purges.purged(first.key()));
+        for (Acknowledged one : of(first.key(), byOwners)) {
+            if (one.operation().ended() < first.begun()
+                    && !VersionRegistry.knows(withPurged, one.write())
+                    && !mayBeLost(one.operation())) {
+                history.count("decided without an earlier write");
+                if (!questions.excuse(coordinator, write)) {
+                    history.violated(
+                            "a plain write knows earlier writes",
+                            coordinator + " decides " + first + " without " + one.operation());
+                }
+                return;
             }
         }
     }
 
-    /** A plain write does not wait for slow nodes (PROTOCOL §1). */
-    private boolean hasTime(Operation operation) {
-        return operation.timeoutMillis() * MILLIS >= ROUND_TRIPS_MIN * 2 * swarm.delayNanos;
+    /** A Buffered store may have lost the write with power, or a copied disk may have acknowledged it. */
+    private boolean mayBeLost(Operation earlier) {
+        return history.mayBeLost(earlier.key(), earlier.begun())
+                || cluster.copies().mayOverlap(earlier.begun(), earlier.ended());
     }
 
-    private void check(Operation operation, DottedSet known, String promise) {
+    /** A plain write does not wait for slow fallback nodes. */
+    private boolean hasTimeForHints(Operation operation) {
+        return operation.timeoutMillis() * MILLIS >= ROUND_TRIPS_MIN * 2 * cluster.swarm().delayNanos;
+    }
+
+    private void checkHinted(Operation operation, DottedSet known, String promise) {
         DottedSet withPurged = known.union(purges.purged(operation.key()));
-        for (Hinted one : hinted.getOrDefault(operation.key(), List.of())) {
+        for (Acknowledged one : of(operation.key(), byHints)) {
             if (one.operation().ended() + KNOWN_NANOS < operation.begun()) {
                 history.count("checked a write for full owners");
                 if (!VersionRegistry.knows(withPurged, one.write())) {

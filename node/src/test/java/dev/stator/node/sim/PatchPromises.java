@@ -39,15 +39,17 @@ final class PatchPromises implements Checker {
     private final History history;
     private final SimCluster cluster;
     private final PatchAttempts attempts;
+    private final Questions questions;
     private final Purges purges;
     private final Map<UserWrite, Long> inQuorumSince = new HashMap<>();
     private final Set<FieldValue> forgotten = new HashSet<>();
     private final Map<Key, JsonNode> shownAtTheEnd = new HashMap<>();
 
-    PatchPromises(History history, SimCluster cluster, PatchAttempts attempts, Purges purges) {
+    PatchPromises(History history, SimCluster cluster, PatchAttempts attempts, Questions questions, Purges purges) {
         this.history = history;
         this.cluster = cluster;
         this.attempts = attempts;
+        this.questions = questions;
         this.purges = purges;
         attempts.whenDecided((attempt, before) -> {
             checkOnce(attempt, before);
@@ -105,10 +107,10 @@ final class PatchPromises implements Checker {
         }
     }
 
-    /** A delete's context covers fields and field tombstones, of which a coordinator that is cut off cannot learn. */
+    /** A delete's context covers fields and field tombstones, of which its coordinator may be unable to learn. */
     private void noteUnlearned(Attempt delete, KeyState before) {
         DottedSet seen = delete.write().request().context().orElseThrow().dots();
-        if (before.hasFields() && cluster.swarm().promisesOneVersion()) {
+        if (!questions.excuse(delete.maker(), delete.write())) {
             return;
         }
         Set<FieldValue> renewed = tombstonesIn(delete.key(), delete.state());

@@ -94,7 +94,13 @@ public final class Simulation {
         history.add(purges);
         history.add(new HintDeletions(history, cluster, purges));
         history.add(new AckedWrites(history, cluster, purges));
-        history.add(new PatchPromises(history, cluster, attempts, purges));
+        Questions questions = new Questions(cluster);
+        HiddenWrites hidden = new HiddenWrites(history, cluster, questions, purges);
+        attempts.whenDecided((made, before) ->
+                hidden.decided(made.maker(), made.write(), made.state().known()));
+        history.add(questions);
+        history.add(hidden);
+        history.add(new PatchPromises(history, cluster, attempts, questions, purges));
         history.add(new NestedMembers(history, attempts, purges));
     }
 
@@ -121,7 +127,11 @@ public final class Simulation {
             history.add(new HintDeletions(history, cluster, purges));
             history.add(new KnownVersions(history, registry, purges));
             history.add(new AckedWrites(history, cluster, purges));
-            history.add(new HiddenWrites(history, swarm, registry, purges));
+            Questions questions = new Questions(cluster);
+            HiddenWrites hidden = new HiddenWrites(history, cluster, questions, purges);
+            registry.whenMade((made, state) -> hidden.decided(made.maker(), made.write(), state.known()));
+            history.add(questions);
+            history.add(hidden);
             history.add(new OneVersion(history, cluster));
             history.add(new RecentWrites(history, cluster));
             history.add(new Conditions(history, registry, cluster));

@@ -85,6 +85,7 @@ class SimulationTest {
             "checked a list",
             "checked a list with valuesSince",
             "checked for one version",
+            "decided without an earlier write",
             "checked a condition that held");
 
     @Test

@@ -7,6 +7,7 @@ import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Dot;
 import dev.stator.node.version.DottedSet;
 import dev.stator.node.version.ExpiryTombstone;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.StoredRecord;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Registers each version that a node makes, with its write, when the record goes to a disk. Reports dots that name two
@@ -33,9 +35,15 @@ final class VersionRegistry implements Checker {
     private final Map<WriteIdentity, UserWrite> deletes = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> expiring = new HashMap<>();
     private int order;
+    private BiConsumer<Made, KeyState> onMade = (version, state) -> {};
 
     VersionRegistry(History history) {
         this.history = history;
+    }
+
+    /** {@code then} gets each new version, and its coordinator's state with it. */
+    void whenMade(BiConsumer<Made, KeyState> then) {
+        onMade = then;
     }
 
     @Override
@@ -60,7 +68,9 @@ final class VersionRegistry implements Checker {
                 history.violated(
                         "each version has a write", node + " has " + version + ", which no user wrote; key=" + key);
             } else if (known == null) {
-                of(key).put(version.dot(), new Made(version.dot(), author.get(), order++, node, node.generation()));
+                Made next = new Made(version.dot(), author.get(), order++, node, node.generation());
+                of(key).put(version.dot(), next);
+                onMade.accept(next, after.state());
                 coversAllDots(version, author.get(), after, node);
                 author.get().dots().add(version.dot());
                 if (!author.get().request().key().equals(key)) {
