@@ -59,6 +59,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -415,6 +416,11 @@ final class Node {
             Thread.sleep(config.listeners().lingerMillis());
         }
         http.close(GRACE_MILLIS);
+        CountDownLatch finished = new CountDownLatch(1);
+        kernel.finishWrites(finished::countDown);
+        if (!finished.await(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {
+            log.warn("the node stops before all forwarded writes have ended graceMillis={}", GRACE_MILLIS);
+        }
         internode.close();
         engine.close();
         admin.close();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Their purge would take days. Each value becomes an {@link ExpiryTombstone}, which the other owners get too.
  *
  * <p>Another owner may hold a renewal that this node has missed. So the node first asks all owners in reach, and only
- * once no renewal can still be under way (PROTOCOL rule 43).
+ * once no renewal can still be under way, also from a linked store (PROTOCOL rule 43).
  *
  * <p>A clock that is ahead would delete values too early, on all owners. So a node does nothing while its clock is off,
  * or cannot have been compared: just after its start, or while most owners are out of reach.
@@ -67,7 +67,9 @@ final class ExpiredValues {
     }
 
     private long settledBy() {
-        return context.horizon().now() - Renewal.SETTLED_MILLIS;
+        return context.horizon().now()
+                - Renewal.SETTLED_MILLIS
+                - context.linked().renewalDelayMillis();
     }
 
     private KeyState withoutExpired(Key key, KeyState state, long expiredBy, Set<Dot> renewed) {

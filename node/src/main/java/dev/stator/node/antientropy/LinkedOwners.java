@@ -9,6 +9,9 @@ public interface LinkedOwners {
     /** The hash of the set of linked stores; 0 without links. */
     long linkSet();
 
+    /** How old a renewal of a linked store may be that has not arrived yet; 0 without links (PROTOCOL rule 43). */
+    long renewalDelayMillis();
+
     /**
      * Lets all owners everywhere note these old tombstones of one partition, if all of them hold them.
      *

@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -39,19 +39,21 @@ import java.util.function.Predicate;
  *   <li>Every node coordinates gets: {@link ReadOperation}.
  *   <li>A node coordinates a write if it is among the owners that reads ask: {@link WriteOperation}. Otherwise it
  *       forwards the write to the nearest of them in reach: {@link ForwardOperation} (PROTOCOL rule 8).
- *   <li>A nested patch is forwarded to the key's first owner in reach, also by the other owners (PROTOCOL rule 41).
+ *   <li>A nested patch goes to the key's first owner in reach: {@link NestedPatchOperation} (PROTOCOL rule 41).
  *   <li>If no owner is in reach and quorums are sloppy, the first fallback coordinates, and keeps the state as a hint.
  *   <li>If a replica has a newer ring, the operation starts again once that ring is here, within its deadline.
  * </ol>
  */
 public final class Coordinator {
     private static final int HEARD_MAX = 1024;
+    private static final long FINISH_POLL_MILLIS = 5;
 
     private record Heard(DiskId from, RequestId id) {}
 
     private final OperationContext context;
     private final Set<Heard> heard = new LinkedHashSet<>();
     private final BackgroundPace pace;
+    private boolean isStopping;
 
     /**
      * @param ownReplica the replica of this shard. A node that coordinates during its own move keeps two records of a
@@ -81,9 +83,12 @@ public final class Coordinator {
         context.writeReport = to;
     }
 
-    /** @param hasOlderLink tells whether a linked store runs a release without a feature (PROTOCOL rule 40) */
-    public void heedLinks(BooleanSupplier isLinked, Predicate<Feature> hasOlderLink) {
-        context.isLinked = isLinked;
+    /**
+     * @param renewalDelayMillis tells how old a linked store's renewal may be that has not arrived; 0 without links
+     * @param hasOlderLink tells whether a linked store runs a release without a feature (PROTOCOL rule 40)
+     */
+    public void heedLinks(LongSupplier renewalDelayMillis, Predicate<Feature> hasOlderLink) {
+        context.renewalDelayMillis = renewalDelayMillis;
         context.hasOlderLink = hasOlderLink;
     }
 
@@ -168,22 +173,23 @@ public final class Coordinator {
             then.accept(outcome);
         };
         Clock.Ticks deadline = context.clock.monotonic().plusMillis(timeoutMillis);
-        begin(write, client, deadline, done);
+        if (write.isNestedPatch()) {
+            new NestedPatchOperation(context, write, client, deadline, done).start();
+        } else {
+            ForwardOperation.begin(context, write, client, deadline, done);
+        }
     }
 
-    private void begin(ClientWrite write, Requester client, Clock.Ticks deadline, Consumer<WriteOutcome> done) {
-        Runnable again = () -> begin(write, client, deadline, done);
-        Route route = context.route(write.key());
-        if (route.readers().contains(context.self())
-                && route.otherFirstOwner(write).isEmpty()) {
-            Consumer<Reply.Reason> forward =
-                    reason -> new ForwardOperation(context, write, client, deadline, done, again).startAfter(reason);
-            new WriteOperation(
-                            context, write, client, Attempt.first(deadline), new WriteOperation.Ending(done, forward))
-                    .start();
+    /**
+     * Takes no further forwarded writes, and runs {@code then} once all operations have ended. So the next owner never
+     * coordinates a key's nested patches while this node still does (PROTOCOL rule 41).
+     */
+    public void finish(Runnable then) {
+        isStopping = true;
+        if (underWay() == 0) {
+            then.run();
         } else {
-            context.telemetry.count(Telemetry.Counter.FORWARD);
-            new ForwardOperation(context, write, client, deadline, done, again).start();
+            context.timers.after(FINISH_POLL_MILLIS, () -> finish(then));
         }
     }
 
@@ -208,7 +214,7 @@ public final class Coordinator {
             heard.remove(heard.iterator().next());
         }
         ClusterView view = context.view();
-        if (view == null) {
+        if (view == null || isStopping) {
             answer.accept(new Reply.NotMe(request.id(), Reply.Reason.NOT_READY, 0));
             return;
         }
@@ -252,6 +258,14 @@ public final class Coordinator {
                                 request.last()),
                         ending)
                 .start();
+    }
+
+    /** Another node reads a record here, as it does before it decides a patch. */
+    public void readBy(DiskId node) {
+        ClusterView view = context.view();
+        if (view != null && !view.isReachable(node)) {
+            context.returning.add(node);
+        }
     }
 
     /** Tells the coordinator of a write that this node has forwarded whether its client still waits. */

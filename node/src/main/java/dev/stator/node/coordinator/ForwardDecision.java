@@ -109,6 +109,11 @@ final class ForwardDecision {
         return next();
     }
 
+    /** May an attempt be under way whose turn is over? */
+    boolean hasBeenSilent() {
+        return secondSent;
+    }
+
     private Step afterOutcome(WriteOutcome outcome) {
         if (outcome instanceof WriteOutcome.Written || outcome instanceof WriteOutcome.NothingToDelete) {
             return new Step.End(outcome);

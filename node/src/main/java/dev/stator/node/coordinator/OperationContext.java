@@ -37,8 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -49,9 +49,11 @@ final class OperationContext {
     /** How many hedge times a put waits for a slow owner. */
     private static final int PATIENCE = 10;
 
-    /** A renewal in a linked store arrives only when the link is up. */
+    /** Expired fields take little space, so a linked store keeps them much longer than a renewal needs to arrive. */
     private static final long LINKED_SETTLED_MILLIS = 86_400_000;
 
+    private static final long RESEND_MILLIS = 400;
+    private static final long RESEND_MILLIS_STRAINED = 2_000;
     private static final long UNCONNECTED_PATIENCE_MILLIS = 500;
     private static final long ALIVE_PATIENCE_MILLIS = 2000;
 
@@ -73,9 +75,10 @@ final class OperationContext {
     final AdmissionLimit limit;
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
+    final ReturningNodes returning;
     Consumer<Key> writeReport = key -> {};
     Predicate<Feature> hasOlderLink = feature -> false;
-    BooleanSupplier isLinked = () -> false;
+    LongSupplier renewalDelayMillis = () -> 0;
     private @Nullable ClusterView view;
 
     OperationContext(
@@ -102,6 +105,7 @@ final class OperationContext {
         this.horizon = horizon;
         this.calls = calls;
         this.ownReplica = ownReplica;
+        this.returning = new ReturningNodes(clock);
         this.limit =
                 new AdmissionLimit(settings.operationsMax(), clock.monotonic().nanos());
     }
@@ -154,7 +158,8 @@ final class OperationContext {
     }
 
     DecisionTime time(ClusterView now) {
-        long settledMillis = isLinked.getAsBoolean() ? LINKED_SETTLED_MILLIS : Renewal.SETTLED_MILLIS;
+        long delayMillis = renewalDelayMillis.getAsLong();
+        long settledMillis = delayMillis == 0 ? Renewal.SETTLED_MILLIS : LINKED_SETTLED_MILLIS + delayMillis;
         return new DecisionTime(clock.wall().millis(), !now.isClockOff(), settledMillis);
     }
 
@@ -239,21 +244,18 @@ final class OperationContext {
                 isForDisks ? WriteOutcome.Why.DISK_FULL : WriteOutcome.Why.TOO_FEW_STORES, usable, required);
     }
 
-    /** Are W nodes in reach now that could keep a write of the key? {@link #refusal} counts suspects too. */
-    boolean reachesWriteQuorum(Key key) {
-        return inReach(key) >= settings.writeQuorum();
+    /** How many nodes must hold a write: W, or fewer while removed owners are replaced. */
+    int holdersNeeded(Route route) {
+        return PutDecision.ofOldOwners(
+                settings.writeQuorum(), route.placement(), route.view().ring().removed());
     }
 
     /** The refusal of a write whose questions too few nodes have answered, even if W seem to be in reach. */
     WriteOutcome.Rejected tooFewAnswered(Key key) {
         int required = settings.writeQuorum();
-        return new WriteOutcome.Rejected(
-                WriteOutcome.Why.TOO_FEW_STORES, Math.min(inReach(key), required - 1), required);
-    }
-
-    private int inReach(Key key) {
         Route route = route(key);
-        return usable(route, key, route.view()::isReachable);
+        int inReach = usable(route, key, route.view()::isReachable);
+        return new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, Math.min(inReach, required - 1), required);
     }
 
     /**
@@ -263,10 +265,7 @@ final class OperationContext {
     private int usable(Route route, Key key, Predicate<DiskId> isUsable) {
         Placement placement = route.placement();
         int required = settings.writeQuorum();
-        int spared = required
-                - PutDecision.ofOldOwners(
-                        required, placement, route.view().ring().removed());
-        int old = spared + usable(route, key, placement.owners(), isUsable);
+        int old = required - holdersNeeded(route) + usable(route, key, placement.owners(), isUsable);
         return placement.move().isEmpty() ? old : Math.min(old, usable(route, key, placement.newOwners(), isUsable));
     }
 
@@ -309,10 +308,10 @@ final class OperationContext {
     }
 
     /**
-     * How long a write without a condition waits for these owners' answers. It goes on without them, and may then
-     * become a sibling, so it waits long for an owner that seems alive. It waits less for one whose connection is lost,
-     * but long enough for a new connection: that owner may be the only other one that knows the last put. It does not
-     * wait for dead owners.
+     * How long a write without a condition waits for these owners' answers once it could be acknowledged without
+     * them. It may then become a sibling, so it waits long for an owner that seems alive. It waits less for one whose
+     * connection is lost, but long enough for a new connection: that owner may be the only other one that knows the
+     * last put. It does not wait for dead owners.
      */
     long patienceMillis(ClusterView now, Collection<DiskId> silent) {
         long least = 0;
@@ -322,6 +321,11 @@ final class OperationContext {
             least = isDead ? least : Math.max(least, patience);
         }
         return least == 0 ? 0 : Math.max(least, PATIENCE * hedgeMillis());
+    }
+
+    /** While all operations are slow, sending again, or to more nodes, would only make them slower. */
+    long resendMillis() {
+        return limit.isStrained() ? RESEND_MILLIS_STRAINED : RESEND_MILLIS;
     }
 
     /** How long to wait for a replica before another one is asked. */

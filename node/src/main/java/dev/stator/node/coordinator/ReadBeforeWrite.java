@@ -1,153 +1,140 @@
 package dev.stator.node.coordinator;
 
 import dev.stator.node.handoff.HintAnswers;
+import dev.stator.node.message.Fence;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Telemetry;
+import dev.stator.node.port.Timers;
+import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.DiskId;
-import dev.stator.ring.Key;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first phase of a {@link WriteOperation}: it asks other nodes which versions of the key they know, so that a write
- * without a context can replace these, and a condition can be checked (PROTOCOL §1, rules 18 and 36):
+ * without a context can replace these, and a condition can be checked (PROTOCOL §1, rules 18, 36 and 44):
  *
  * <ol>
  *   <li>If owners have been full, the fallbacks are asked for their hints first.
  *   <li>The nearest owners are asked, one more after each refusal, and all after the hedge time or if a fallback was
  *       silent.
- *   <li>If owners are slow, a write that needs no quorum goes on with the answers that it has.
- *   <li>It does not while fewer than W nodes are in reach. It waits for them, and then asks again (rule 44).
+ *   <li>While answers are missing, the silent owners are asked again and again, and so are the first fallbacks.
+ *   <li>The write goes on without these answers only after W nodes have answered, and after some patience. With fewer
+ *       nodes it could not be acknowledged, so it waits until its time is over.
+ *   <li>If the turn of a forwarded write is too short for that patience, this node declines, and gets a longer one.
  * </ol>
  *
- * <p>A cleanup asks all owners if most are in reach, and waits for these until the hedge time (rules 39 and 43).
+ * <p>A cleanup asks all owners if most are in reach, and waits for these until the hedge time (rules 39 and 43). A
+ * nested patch also waits for the owner that may have applied the one before it (rule 41).
  */
-final class ReadBeforeWrite {
-    /** The operation that asks. It stops the asking when it goes on. */
-    interface Driver {
-        /** Sets the operation's only timer. */
-        void after(long millis, Runnable then);
+final class ReadBeforeWrite implements WritePhase {
+    private static final int FALLBACKS_MAX = 8;
 
-        /** No further answer is awaited. */
-        void asked();
+    /** Most owners that miss the hedge time answer within this time, so the fallbacks are not asked before. */
+    private static final long FALLBACKS_AFTER_MILLIS = 50;
 
-        /** The node was cut off while it asked, and is in reach again. */
-        void askAgain();
+    /** The phase ends so much before its time, so that the refusal reaches a forwarding node that still waits. */
+    private static final long MARGIN_MILLIS_MAX = 100;
 
-        /** The node is still cut off, and the deadline is near. */
-        void staysCutOff();
+    private record Call(DiskId node, boolean isOwner, Clock.Ticks begun) {}
 
-        /** Takes room for the values of an answer. Without room, the operation stops the asking. */
-        boolean holds(KeyState answer);
-
-        /** An owner has a newer ring. */
-        void stale();
-    }
-
-    private static final long REACH_POLL_MILLIS = 50;
-
+    private final WriteScope scope;
     private final OperationContext context;
-    private final Route route;
-    private final Key key;
     private final ReadPlan plan;
-    private final Attempt attempt;
+    private final Next next;
     private final ReadBeforeWriteDecision asked;
-    private final Driver driver;
-    private final Map<RequestId, DiskId> asking = new LinkedHashMap<>(4);
-    private List<DiskId> notAsked = List.of();
-    private Clock.Ticks begun; // when the first owner was asked
-    private boolean isHedged;
-    private boolean wasCutOff; // when all owners were asked
+    private final Map<RequestId, Call> calls = new LinkedHashMap<>(4); // without a reply yet
+    private final Deque<DiskId> notAsked = new ArrayDeque<>(2); // owners, the nearest first
+    private final boolean isShortTurn;
+    private final Clock.Ticks endsAt;
+    private Timers.Timer timer = Timers.Timer.NONE;
+    private Clock.@Nullable Ticks nextRoundAt; // null until the hedge time
+    private Clock.@Nullable Ticks goesOnAt; // null until the write may go on without answers
     private boolean isStopped;
 
-    ReadBeforeWrite(
-            OperationContext context,
-            Route route,
-            Key key,
-            ReadPlan plan,
-            Attempt attempt,
-            ReadBeforeWriteDecision asked,
-            Driver driver) {
-        this.context = context;
-        this.route = route;
-        this.key = key;
+    ReadBeforeWrite(WriteScope scope, ReadPlan plan, Next next) {
+        this.scope = scope;
+        this.context = scope.context();
         this.plan = plan;
-        this.attempt = attempt;
-        this.asked = asked;
-        this.driver = driver;
-        this.begun = context.clock.monotonic();
+        this.next = next;
+        this.asked = new ReadBeforeWriteDecision(plan.others());
+        this.isShortTurn = 2 * untilStartBy() < scope.remainingMillis();
+        long marginMillis = isShortTurn ? untilStartBy() / 4 : Math.min(MARGIN_MILLIS_MAX, untilStartBy() / 10);
+        this.endsAt = scope.attempt().startBy().plusMillis(-marginMillis);
     }
 
     void start() {
-        context.searchHints(route, key, plan.needsValues(), untilStartBy() / 2, this::askOwners);
+        if (plan.needsValues() && !scope.memory().holdsAnswers(scope.records(), scope.key())) {
+            next.awaitRoom();
+            return;
+        }
+        if (scope.write().isNestedPatch()) {
+            scope.route().previousInTurn().ifPresent(asked::await);
+        }
+        boolean needsHints = plan.readsFirst() && context.isBehind(scope.route(), scope.key());
+        if (isDone() && !needsHints && !plan.isCleanup()) {
+            next.decide(plan, asked);
+        } else if (scope.attempt().askFirst()) {
+            scope.records().take(scope.key(), RecordReader.of(this::beginSecondAttempt, this::cannotRead));
+        } else {
+            searchHints();
+        }
+    }
+
+    private void beginSecondAttempt(StoredRecord own) {
+        if (!isStopped) {
+            asked.begin(own.state());
+            searchHints();
+        }
+    }
+
+    private void cannotRead() {
+        if (!isStopped) {
+            next.decline(Reply.Reason.READ_ERROR);
+        }
+    }
+
+    private void searchHints() {
+        context.searchHints(scope.route(), scope.key(), plan.needsValues(), untilStartBy() / 2, this::askOwners);
     }
 
     private void askOwners(HintAnswers hints) {
         if (isStopped) {
             return;
         }
-        asked.addHints(hints, route.readers().contains(context.self()) ? List.of(context.self()) : List.of());
-        notAsked = context.otherReaders(route);
+        asked.addHints(hints, scope.isOwner() ? List.of(context.self()) : List.of());
+        notAsked.addAll(context.otherReaders(scope.route()));
         boolean asksAll = plan.isCleanup() && awaitAllInReach();
         if (isDone()) {
-            goOn();
+            next.decide(plan, asked);
             return;
         }
-        begun = context.clock.monotonic();
         long hedgeMillis = context.hedgeMillis() + (asksAll ? farthestMillis() : 0);
-        ask(hints.isComplete() && !asksAll ? asked.wanted() : notAsked.size());
-        driver.after(Math.min(hedgeMillis, untilStartBy() / 2), () -> {
-            isHedged = true;
-            if (asksAll && isDone()) {
-                driver.asked();
-                return;
-            }
-            context.telemetry.count(Telemetry.Counter.HEDGE);
-            ask(notAsked.size());
-            wasCutOff = isCutOff();
-            long half = untilStartBy() / 2; // after that time the key is not taken
-            long patience = context.patienceMillis(context.route(key).view(), asking.values());
-            driver.after(plan.needsQuorum() ? half : Math.min(half, patience), this::goOn);
-        });
-    }
-
-    /** A write that needs a quorum of answers, or is a second attempt, is refused without them. */
-    private void goOn() {
-        boolean lacksAnswers = !asked.isEnough() && !plan.needsQuorum() && !attempt.askFirst();
-        if (lacksAnswers && (wasCutOff || isCutOff())) {
-            awaitReach();
-        } else {
-            driver.asked();
+        timer = context.timers.after(Math.min(hedgeMillis, untilStartBy() / 2), this::hedge);
+        int wanted = hints.isComplete() && !asksAll ? asked.wanted() : notAsked.size();
+        Optional<DiskId> previous = asked.awaitedOwner();
+        if (previous.isPresent()) {
+            wanted -= notAsked.remove(previous.get()) ? 1 : 0; // an owner that a move replaces counts for no quorum
+            ask(previous.get(), true);
         }
-    }
-
-    /** Late answers still count meanwhile. */
-    private void awaitReach() {
-        if (isCutOff() && context.remainingMillis(attempt.deadline()) <= 2 * REACH_POLL_MILLIS) {
-            driver.staysCutOff();
-            return;
-        }
-        driver.after(REACH_POLL_MILLIS, () -> {
-            if (isCutOff()) {
-                awaitReach();
-            } else {
-                driver.askAgain();
-            }
-        });
-    }
-
-    private boolean isCutOff() {
-        return !context.reachesWriteQuorum(key);
+        askMore(wanted);
     }
 
     /** Returns false if this node and the others in reach are no majority of the owners. */
     private boolean awaitAllInReach() {
+        Route route = scope.route();
         List<DiskId> inReach =
                 notAsked.stream().filter(route.view()::isReachable).toList();
         boolean isMajority = 2 * (inReach.size() + 1) > route.readers().size();
@@ -167,55 +154,173 @@ final class ReadBeforeWrite {
                 .orElse(0);
     }
 
-    private long untilStartBy() {
-        return Math.max(0, context.clock.monotonic().millisUntil(attempt.startBy()));
-    }
-
-    private void ask(int count) {
-        int now = Math.min(count, notAsked.size());
-        List<DiskId> targets = notAsked.subList(0, now);
-        notAsked = notAsked.subList(now, notAsked.size());
-        int timeout = context.remainingMillis(attempt.deadline());
-        for (DiskId target : targets) {
-            RequestId id = context.calls.open(target, Calls.Ask.READ, reply -> answered(target, reply));
-            asking.put(id, target);
-            context.network.send(
-                    target,
-                    plan.needsValues()
-                            ? new Request.Read(id, route.fence(), key, timeout, 0)
-                            : new Request.Ask(id, route.fence(), key, timeout));
-        }
-    }
-
-    private void answered(DiskId from, Reply reply) {
-        asking.remove(reply.id());
-        if (reply instanceof Reply.State state
-                && (!plan.needsValues() || state.state().isIntact())) {
-            context.latency.add(context.clock.monotonic().nanosSince(begun));
-            if (plan.needsValues() && !driver.holds(state.state())) {
-                return;
-            }
-            asked.add(from, state.state());
-        } else if (reply.isStale()) {
-            driver.stale();
-            return;
-        } else {
-            ask(1);
-        }
+    private void hedge() {
+        Clock.Ticks now = context.clock.monotonic();
+        nextRoundAt = now.plusMillis(context.resendMillis());
         if (isDone()) {
-            goOn();
+            next.decide(plan, asked);
+            return;
+        }
+        context.telemetry.count(Telemetry.Counter.HEDGE);
+        askMore(notAsked.size());
+        if (silentOwners().stream().noneMatch(scope.route().view()::isReachable)) {
+            askFallbacks();
+        } else {
+            nextRoundAt = now.plusMillis(Math.min(FALLBACKS_AFTER_MILLIS, untilStartBy() / 4));
+        }
+        review(nextRoundAt);
+    }
+
+    /** Runs after each answer from the hedge time on, and whenever one of the three times has come. */
+    private void review(Clock.Ticks roundAt) {
+        timer.cancel();
+        Clock.Ticks now = context.clock.monotonic();
+        boolean mayGoOn = mayGoOn();
+        if (mayGoOn && goesOnAt == null) {
+            goesOnAt = now.plusMillis(patienceMillis());
+        }
+        long untilGoingOn = mayGoOn && goesOnAt != null ? now.millisUntil(goesOnAt) : Long.MAX_VALUE;
+        long untilEnd = now.millisUntil(endsAt);
+        boolean isLastChance = untilEnd <= 0 && (!isShortTurn || asked.isEnough());
+        if (isDone() || mayGoOn && (untilGoingOn <= 0 || isLastChance)) {
+            next.decide(plan, asked);
+        } else if (untilEnd <= 0) {
+            refuse();
+        } else if (now.millisUntil(roundAt) <= 0) {
+            nextRoundAt = now.plusMillis(context.resendMillis());
+            askAgain();
+            review(nextRoundAt);
+        } else {
+            long millis = Math.min(now.millisUntil(roundAt), Math.min(untilGoingOn, untilEnd));
+            timer = context.timers.after(millis, () -> review(roundAt));
         }
     }
 
     private boolean isDone() {
-        boolean isAwaited = asked.awaitsFurtherOwners() && !isHedged;
-        return asked.isEnough() && asked.isConclusive() && !isAwaited || asking.isEmpty() && notAsked.isEmpty();
+        boolean isCleanupWaiting = asked.awaitsFurtherOwners() && nextRoundAt == null;
+        return asked.isEnough() && asked.isConclusive() && asked.awaitedOwner().isEmpty() && !isCleanupWaiting;
     }
 
-    /** Later answers are ignored. */
-    void stop() {
+    /** A second attempt, and a condition with fewer than R answers, go on only to be refused. */
+    private boolean mayGoOn() {
+        int ownAnswer = scope.isOwner() ? 1 : 0;
+        return asked.isEnough()
+                || 1 + asked.answeringNodes() >= context.holdersNeeded(scope.route())
+                || scope.attempt().askFirst()
+                || plan.needsQuorum() && asked.answered() + ownAnswer < context.settings.readQuorum();
+    }
+
+    private long patienceMillis() {
+        List<DiskId> silent = silentOwners();
+        long half = scope.remainingMillis() / 2; // the rest is for the acknowledgements
+        return plan.needsQuorum() && !silent.isEmpty()
+                ? half
+                : Math.min(
+                        half, context.patienceMillis(context.route(scope.key()).view(), silent));
+    }
+
+    private List<DiskId> silentOwners() {
+        return calls.values().stream().filter(Call::isOwner).map(Call::node).toList();
+    }
+
+    /** A forwarding node with time left gives this node a longer turn, or tries the other owners. */
+    private void refuse() {
+        if (scope.attempt().deadline().isAfter(scope.attempt().startBy())) {
+            next.decline(Reply.Reason.LATE);
+        } else {
+            next.end(context.tooFewAnswered(scope.key()));
+        }
+    }
+
+    private long untilStartBy() {
+        return Math.max(0, context.clock.monotonic().millisUntil(scope.attempt().startBy()));
+    }
+
+    private void askMore(int count) {
+        for (int i = 0; i < count && !notAsked.isEmpty(); i++) {
+            ask(notAsked.remove(), true);
+        }
+    }
+
+    /** A request is lost with its connection, and an owner that has refused may be able to answer by now. */
+    private void askAgain() {
+        if (!asked.isEnough()) {
+            context.otherReaders(scope.route()).stream().filter(this::isDue).forEach(owner -> ask(owner, true));
+            askFallbacks();
+        }
+    }
+
+    private void askFallbacks() {
+        if (!mayGoOn()) {
+            Iterator<DiskId> fallbacks = context.fallbacks(context.route(scope.key()), scope.key());
+            for (int i = 0; i < FALLBACKS_MAX && fallbacks.hasNext(); i++) {
+                DiskId fallback = fallbacks.next();
+                if (!fallback.equals(context.self()) && isDue(fallback)) {
+                    ask(fallback, false);
+                }
+            }
+        }
+    }
+
+    private boolean isDue(DiskId node) {
+        Clock.Ticks recently = context.clock.monotonic().plusMillis(-context.resendMillis());
+        return !asked.hasAnswered(node)
+                && calls.values().stream()
+                        .noneMatch(
+                                call -> call.node().equals(node) && call.begun().isAfter(recently));
+    }
+
+    private void ask(DiskId node, boolean isOwner) {
+        Call call = new Call(node, isOwner, context.clock.monotonic());
+        RequestId id = context.calls.open(node, isOwner ? Calls.Ask.READ : null, reply -> answered(call, reply));
+        calls.put(id, call);
+        Fence fence = scope.route().fence();
+        int timeout = scope.remainingMillis();
+        context.network.send(
+                node,
+                !isOwner
+                        ? new Request.ReadHint(id, fence, scope.key(), timeout, plan.needsValues())
+                        : plan.needsValues()
+                                ? new Request.Read(id, fence, scope.key(), timeout, 0)
+                                : new Request.Ask(id, fence, scope.key(), timeout));
+    }
+
+    private void answered(Call call, Reply reply) {
+        DiskId from = call.node();
+        calls.remove(reply.id());
+        asked.replied(from);
+        if (reply.isStale()) {
+            next.awaitNewerRing();
+            return;
+        }
+        if (reply instanceof Reply.State answer) {
+            if (plan.needsValues() && !scope.memory().holdsAnswer(answer.state())) {
+                next.awaitRoom();
+                return;
+            }
+            if (call.isOwner() && scope.route().readers().contains(from)) {
+                context.latency.add(context.clock.monotonic().nanosSince(call.begun()));
+                asked.add(from, answer.state());
+            } else {
+                asked.addOfFallback(from, answer.state());
+            }
+        } else if (call.isOwner()) {
+            askMore(1);
+        } else if (reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST) {
+            asked.addOfFallback(from, KeyState.EMPTY); // an older release takes hints, although it does not show them
+        }
+        if (nextRoundAt != null) {
+            review(nextRoundAt);
+        } else if (isDone() || calls.isEmpty()) {
+            hedge();
+        }
+    }
+
+    @Override
+    public void stop() {
         isStopped = true;
-        asking.keySet().forEach(context.calls::forget);
-        asking.clear();
+        timer.cancel();
+        calls.keySet().forEach(context.calls::forget);
+        calls.clear();
     }
 }

@@ -6,6 +6,7 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,13 @@ final class ReadBeforeWriteDecision {
     private final int wanted;
     private final Map<DiskId, KeyState> answers = new LinkedHashMap<>();
     private final Map<DiskId, KeyState> hints = new LinkedHashMap<>(0);
+    private final Set<DiskId> fallbacks = new HashSet<>(0); // that have answered in the place of silent owners
     private HintAnswers searched = HintAnswers.NOT_NEEDED;
     private List<DiskId> ownersHere = List.of();
     private @Nullable KeyState ownBefore;
     private @Nullable List<DiskId> awaited; // by a cleanup
     private boolean isEveryOwnerAwaited;
+    private @Nullable DiskId awaitedOwner;
 
     /** @param wanted how many other owners must answer */
     ReadBeforeWriteDecision(int wanted) {
@@ -75,6 +78,37 @@ final class ReadBeforeWriteDecision {
 
     void add(DiskId owner, KeyState state) {
         answers.put(owner, state);
+    }
+
+    /** Such an answer counts for no quorum of owners, but shows that the node could keep the write (rule 44). */
+    void addOfFallback(DiskId fallback, KeyState state) {
+        fallbacks.add(fallback);
+        if (!state.isAbsent()) {
+            hints.put(fallback, state);
+        }
+    }
+
+    boolean hasAnswered(DiskId node) {
+        return answers.containsKey(node) || fallbacks.contains(node);
+    }
+
+    /** How many other owners and fallbacks have answered. */
+    int answeringNodes() {
+        return answers.size() + fallbacks.size();
+    }
+
+    /** The write needs a reply of this owner, although other answers are enough (rule 41). */
+    void await(DiskId owner) {
+        awaitedOwner = owner;
+    }
+
+    Optional<DiskId> awaitedOwner() {
+        return Optional.ofNullable(awaitedOwner);
+    }
+
+    /** The node has answered or refused. */
+    void replied(DiskId node) {
+        awaitedOwner = node.equals(awaitedOwner) ? null : awaitedOwner;
     }
 
     /** @param self this node, if it is an owner */

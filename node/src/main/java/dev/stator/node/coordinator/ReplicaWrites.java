@@ -1,9 +1,10 @@
 package dev.stator.node.coordinator;
 
-import dev.stator.node.message.ClientWrite;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
+import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Storage;
@@ -12,7 +13,6 @@ import dev.stator.node.port.Timers;
 import dev.stator.node.record.Records;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
-import dev.stator.node.version.WriteIdentity;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the new state of a key until a write quorum holds it (PROTOCOL §2, rules 5 and 9). {@link WriteOperation}
- * starts it once the write is decided. Each other owner receives the state in its {@link
+ * The last phase of a {@link WriteOperation}: it replicates the new state of a key until a write quorum holds it
+ * (PROTOCOL §2, rules 5 and 9). Each other owner receives the state in its {@link
  * dev.stator.node.replica.Replica}, and {@link PutDecision} counts the acknowledgements:
  *
  * <ol>
@@ -38,92 +38,77 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #deliver} leaves out the first step: under a newer ring, the state goes to this node as to any other.
  */
-final class ReplicaWrites {
-    /** Exactly one of these is called, once. */
-    interface Ending {
-        void kept(KeyState state, int owners, int hinted);
-
-        void unknown(int acks);
-
-        /** A replica has a newer ring. The write starts again when that ring is here. */
-        void stale();
-    }
-
+final class ReplicaWrites implements WritePhase {
     private enum Stage {
         /** W owners are in reach, and the pause is not over. */
         OWNERS_COUNT,
         HINTS_COUNT,
-        /** The ending has been called. */
+        /** The operation knows the outcome. */
         ENDED
     }
 
-    private static final long RESEND_MILLIS = 400;
-    private static final long RESEND_MILLIS_STRAINED = 2_000;
     private static final long PATIENCE_MILLIS_MIN = 20;
 
     /** An owner gets the older values of a larger state only if it asks, since each send copies them in two heaps. */
     private static final long UNASKED_BYTES_MAX = 2 << 20;
 
+    private final WriteScope scope;
     private final OperationContext context;
     private final Route route;
     private final Key key;
-    private final WriteIdentity write;
     private final Clock.Ticks deadline;
-    private final Ending ending;
+    private final DecidedWrite decided;
+    private final KeyState state;
+    private final Next next;
     private final PutDecision decision;
     private final FallbackAssignment fallbacks;
     private final Map<RequestId, DiskId> sent = new HashMap<>(4);
 
-    private KeyState state = KeyState.EMPTY;
     private @Nullable Records here; // where this node has written the state by itself
     private Timers.Timer timer = Timers.Timer.NONE;
     private Runnable onStop = () -> {};
-    private Stage stage = Stage.HINTS_COUNT;
+    private Stage stage;
     private boolean isStopped; // nothing more is sent; it may come before the outcome or after it
 
-    ReplicaWrites(OperationContext context, Route route, ClientWrite write, Clock.Ticks deadline, Ending ending) {
-        this.context = context;
-        this.route = route;
-        this.key = write.key();
-        this.write = write.identity();
-        this.deadline = deadline;
-        this.ending = ending;
+    ReplicaWrites(WriteScope scope, DecidedWrite decided, Next next) {
+        this.scope = scope;
+        this.context = scope.context();
+        this.route = scope.route();
+        this.key = scope.key();
+        this.deadline = scope.attempt().deadline();
+        this.decided = decided;
+        this.state = decided.state();
+        this.next = next;
         this.decision = new PutDecision(
                 context.settings.writeQuorum(),
                 context.settings.isSloppy(),
                 route.placement(),
                 route.view().ring().removed());
         this.fallbacks = new FallbackAssignment(() -> context.fallbacks(route, key));
+        boolean areOwnersEnough = countAble(route.placement().owners()) >= decision.required()
+                && countAble(route.placement().newOwners()) >= decision.required();
+        this.stage = areOwnersEnough ? Stage.OWNERS_COUNT : Stage.HINTS_COUNT;
     }
 
-    /**
-     * @param records the owner's records, or the hints of a fallback
-     * @param toSend the state of the record, with the bytes that the others may lack
-     */
-    void write(Records records, StoredRecord record, KeyState toSend) {
+    /** @param toSend the state of the record, with the bytes that the others may lack */
+    void write(StoredRecord record, KeyState toSend) {
+        Records records = scope.records();
         here = records;
-        begin(record.state());
         records.write(key, record, progress(toSend));
+        if (decided.write().isNestedPatch()) {
+            records.delayReads(key);
+        }
     }
 
     /** The record has this state already. The acknowledgement waits for an fsync that begins now (PROTOCOL rule 9). */
-    void sync(Records records, KeyState current, KeyState toSend) {
-        here = records;
-        begin(current);
-        records.sync(progress(toSend));
+    void sync(KeyState toSend) {
+        here = scope.records();
+        here.sync(progress(toSend));
     }
 
-    /** Brings a state to the present owners that was written under an earlier ring, here or nowhere yet. */
-    void deliver(KeyState made) {
-        begin(made);
-        sendAll(made);
-    }
-
-    private void begin(KeyState toKeep) {
-        state = toKeep;
-        boolean areOwnersEnough = countAble(route.placement().owners()) >= decision.required()
-                && countAble(route.placement().newOwners()) >= decision.required();
-        stage = areOwnersEnough ? Stage.OWNERS_COUNT : Stage.HINTS_COUNT;
+    /** Brings a state to the present owners that was written under an earlier ring. */
+    void deliver() {
+        sendAll(state);
     }
 
     private Storage.Progress progress(KeyState toSend) {
@@ -161,6 +146,7 @@ final class ReplicaWrites {
     private boolean canKeep(DiskId diskId) {
         ClusterView view = route.view();
         return view.isReachable(diskId)
+                && !decided.silentOwners().contains(diskId)
                 && (state.hasValues() ? view.isUsable(diskId) : view.isUsableForDeletes(diskId));
     }
 
@@ -172,7 +158,9 @@ final class ReplicaWrites {
         if (isStopped) {
             return;
         }
-        KeyState toSend = wanted.valueSize() > UNASKED_BYTES_MAX ? wanted.withBytesOnlyOf(write) : wanted;
+        KeyState toSend = wanted.valueSize() > UNASKED_BYTES_MAX
+                ? wanted.withBytesOnlyOf(decided.write().identity())
+                : wanted;
         for (DiskId diskId : route.placement().writers()) {
             if (!isWrittenHere(diskId) && !decision.hasKept(diskId)) {
                 send(diskId, toSend);
@@ -181,14 +169,9 @@ final class ReplicaWrites {
                 }
             }
         }
-        long resend = resendMillis();
-        boolean isHurried = stage == Stage.OWNERS_COUNT && resend == RESEND_MILLIS;
+        long resend = context.resendMillis();
+        boolean isHurried = stage == Stage.OWNERS_COUNT && !context.limit.isStrained();
         wakeAfter(isHurried ? Math.max(PATIENCE_MILLIS_MIN, Math.min(resend, 2 * context.hedgeMillis())) : resend);
-    }
-
-    /** While all operations are slow, sending again, or to more nodes, would only make them slower. */
-    private long resendMillis() {
-        return context.limit.isStrained() ? RESEND_MILLIS_STRAINED : RESEND_MILLIS;
     }
 
     private void wakeAfter(long millis) {
@@ -267,7 +250,7 @@ final class ReplicaWrites {
         if (reply.isStale() && stage != Stage.ENDED) {
             stage = Stage.ENDED;
             stop();
-            ending.stale();
+            next.awaitNewerRing();
         }
         return reply.isStale();
     }
@@ -280,11 +263,30 @@ final class ReplicaWrites {
     private void endIfEnough() {
         if (stage != Stage.ENDED && decision.isEnough(stage == Stage.HINTS_COUNT)) {
             stage = Stage.ENDED;
-            ending.kept(state, decision.acks(), decision.hinted());
+            emptyHints();
+            next.end(written());
         }
         if (stage == Stage.ENDED && sent.isEmpty()) {
             stop();
         }
+    }
+
+    /** Hints with a deleted value would take their space until the owners have room. */
+    private void emptyHints() {
+        if (decided.write().isDelete()) {
+            for (DiskId holder : decided.hintHolders()) {
+                int timeout = scope.remainingMillis();
+                context.send(holder, new Request.Hint(context.calls.unanswered(), route.fence(), key, timeout, state));
+            }
+        }
+    }
+
+    /** An older node that was first reached by this write has acknowledged a renewal without keeping it. */
+    private WriteOutcome written() {
+        Operation operation = decided.write().operation();
+        return operation.renews() && context.hasOlderNodes(route.view(), operation)
+                ? context.indeterminate(0)
+                : decided.written(context.clock.wall().millis(), acks(), decision.hinted(), decision.required());
     }
 
     private void tick() {
@@ -295,7 +297,7 @@ final class ReplicaWrites {
         }
         if (stage == Stage.OWNERS_COUNT) {
             stage = Stage.HINTS_COUNT;
-            wakeAfter(resendMillis());
+            wakeAfter(context.resendMillis());
             endIfEnough();
             for (DiskId diskId : route.placement().writers()) {
                 if (stage != Stage.ENDED && !isWrittenHere(diskId) && !decision.hasKept(diskId)) {
@@ -326,7 +328,7 @@ final class ReplicaWrites {
         stop();
         if (stage != Stage.ENDED) {
             stage = Stage.ENDED;
-            ending.unknown(decision.acks());
+            next.end(context.indeterminate(decision.acks()));
         }
     }
 
@@ -340,7 +342,8 @@ final class ReplicaWrites {
     }
 
     /** Sends nothing more, and ignores later answers. */
-    void stop() {
+    @Override
+    public void stop() {
         isStopped = true;
         forgetSent();
         timer.cancel();

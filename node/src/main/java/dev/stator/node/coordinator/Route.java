@@ -1,12 +1,12 @@
 package dev.stator.node.coordinator;
 
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Fence;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The view of the cluster and the placement of the key under which an operation sends its requests. */
 record Route(ClusterView view, Placement placement) {
@@ -24,16 +24,21 @@ record Route(ClusterView view, Placement placement) {
     }
 
     /**
-     * The owner that applies the nested patches of the key in turn (PROTOCOL rule 41); empty for other writes, and if
-     * it is this node. All nodes must choose the same one, so neither distance nor slowness counts.
+     * The owners that may apply the nested patches of the key, in the order in which they take over (PROTOCOL rule 41).
+     * All nodes must choose the same one, so neither distance nor slowness counts.
      */
-    Optional<DiskId> otherFirstOwner(ClientWrite write) {
-        if (!write.isNestedPatch()) {
-            return Optional.empty();
-        }
-        return readers().stream()
-                .filter(owner -> view.isReachable(owner) && view.coordinatesPuts(owner))
-                .findFirst()
-                .filter(owner -> !owner.equals(view.self()));
+    Stream<DiskId> ownersInTurn() {
+        return readers().stream().filter(this::takesTurn);
+    }
+
+    boolean takesTurn(DiskId owner) {
+        return view.isReachable(owner) && view.coordinatesPuts(owner);
+    }
+
+    /** The owner in reach that applied nested patches while this node was away, or before it became an owner. */
+    Optional<DiskId> previousInTurn() {
+        return placement.owners().stream()
+                .filter(owner -> !owner.equals(view.self()) && view.isReachable(owner))
+                .findFirst();
     }
 }

@@ -20,8 +20,8 @@ import java.util.Optional;
 /**
  * What a write does to a key that has just been taken (PROTOCOL §1, rules 12, 13, 18 and 19). It depends on the
  * request, the own record and the answers of other owners. The checks run in this order: the same write again, the
- * condition, a delete of nothing, the limit on siblings, a new version. After the first two, {@link PatchDecision}
- * decides on a merge patch, and a touch renews what it finds. Pure.
+ * condition, a delete of nothing, the context, the limit on siblings, a new version. After the first two, {@link
+ * PatchDecision} decides on a merge patch, and a touch renews what it finds. Pure.
  */
 sealed interface WriteDecision {
     /** This write is here already. Its state is sent again, without a new dot (PROTOCOL rule 12). */
@@ -51,7 +51,7 @@ sealed interface WriteDecision {
     /** The state after a touch, which may be the same as before (PROTOCOL §8). */
     record Renewed(KeyState state) implements WriteDecision {}
 
-    /** A patch or a touch does not suit the key. */
+    /** A patch, a touch or a context does not suit the key. */
     record Refused(WriteOutcome outcome) implements WriteDecision {}
 
     /** The decision by the rules of this store. */
@@ -114,9 +114,13 @@ sealed interface WriteDecision {
         }
         KeyState seen = asked.ownBefore().orElse(own);
         KeyState known = seen == own ? all : asked.mergedWith(seen);
-        CausalContext context = write.context()
-                .map(given -> ShortContext.completed(given, all, now))
-                .orElseGet(() -> CausalContext.of(known).union(seenIn(seen, asked)));
+        CausalContext context =
+                write.context().orElseGet(() -> CausalContext.of(known).union(seenIn(seen, asked)));
+        Optional<CausalContext> completed = ShortContext.completed(context, all, now);
+        if (completed.isEmpty() && (asked.isEnough() || write.isDelete())) { // a put without owners stays writable
+            return new Refused(new WriteOutcome.ContextOutdated());
+        }
+        context = completed.isPresent() ? completed.get() : ShortContext.withoutSummary(context);
         context = SiblingLimits.withSurplusTombstones(context, own);
         List<Sibling> added =
                 write.isPatch() ? FieldChange.versionsOf(write.sibling(now)) : List.of(write.sibling(now));
@@ -129,7 +133,7 @@ sealed interface WriteDecision {
         }
         List<KnownWrite> remembered = write.context().isPresent() ? List.of() : recentOf(asked);
         if (write.isPatch() || write.isDelete() && all.hasFields()) {
-            return new NewFields(FieldChange.replacing(added, context, own, all), remembered);
+            return new NewFields(FieldChange.replacing(added, context, own, all, asked.ofAllOwners(own)), remembered);
         }
         return new NewVersion(context, remembered);
     }

@@ -13,6 +13,9 @@ import dev.stator.ring.Key;
  * and as they are written. The write's own value counts as a request body.
  */
 final class WriteMemory {
+    /** A write that finds no room tries again after this time. */
+    static final long RETRY_MILLIS = 20;
+
     private final HeldBytes held;
     private final int ownBytes;
     private long answerBytes; // of the largest state so far; it is taken again before the write asks again

@@ -126,6 +126,12 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         });
     }
 
+    /** Takes no further forwarded writes, and runs {@code then} once all requests under way have ended. */
+    public void finishWrites(Runnable then) {
+        Runnable finished = afterAllShards(then);
+        onAll(shard -> shard.finishWrites(finished));
+    }
+
     public void limitTransfers(int most) {
         on(shards.get(0), () -> permits.limit(most));
     }

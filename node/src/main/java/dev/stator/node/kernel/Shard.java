@@ -201,7 +201,7 @@ public final class Shard {
                 calls,
                 new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
-        coordinator.heedLinks(() -> links.linkSet() != 0, links::isAnyWithout);
+        coordinator.heedLinks(links::renewalDelayMillis, links::isAnyWithout);
         replica.reportHandoffs(links::handedOff);
     }
 
@@ -209,6 +209,11 @@ public final class Shard {
         @Override
         public long linkSet() {
             return links.linkSet();
+        }
+
+        @Override
+        public long renewalDelayMillis() {
+            return links.renewalDelayMillis();
         }
 
         @Override
@@ -397,6 +402,10 @@ public final class Shard {
         coordinator.write(write, timeoutMillis, client, then);
     }
 
+    void finishWrites(Runnable then) {
+        coordinator.finish(then);
+    }
+
     /** Gathers a page of keys, also from other shards. */
     void keys(KeysQuery query, int timeoutMillis, Stretch.Shards shards, Consumer<KeysOutcome> then) {
         listing.page(query, timeoutMillis, shards, then);
@@ -410,6 +419,9 @@ public final class Shard {
     /** @param arrived when the request reached the node; it may have waited for this loop since */
     public void receive(DiskId from, Request request, Clock.Ticks arrived) {
         if (request instanceof Request.ToReplica toReplica) {
+            if (request instanceof Request.Read) {
+                coordinator.readBy(from);
+            }
             Clock.Ticks deadline = arrived.plusMillis(request.timeoutMillis());
             replica.serve(toReplica, reply -> {
                 if (reply instanceof Reply.Kept) {

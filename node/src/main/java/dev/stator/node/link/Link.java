@@ -44,6 +44,7 @@ final class Link implements Destination {
     private final Comparisons comparison;
     private final ThirdStores thirdStores;
     private final LagNote lagNote;
+    private final Arrivals arrivals;
     private LinkedStore store;
     private LinkDetails details = LinkDetails.UNKNOWN;
     private String failure = "";
@@ -67,6 +68,7 @@ final class Link implements Destination {
         this.comparison = new Comparisons(context, this, sender);
         this.thirdStores = new ThirdStores(context, store.clusterId(), comparison);
         this.lagNote = new LagNote(context, store.clusterId());
+        this.arrivals = new Arrivals(context.now());
         this.welcomedAt = context.unknownAge();
     }
 
@@ -108,6 +110,15 @@ final class Link implements Destination {
                         || details.linkTo(clusterId)
                                 .filter(LinkDetails.Named::isUp)
                                 .isPresent());
+    }
+
+    boolean isInStep() {
+        return state == LinkSeen.State.IN_STEP;
+    }
+
+    /** How old a write of the other store may be that has not arrived here. */
+    long arrivalDelayMillis() {
+        return arrivals.delayMillis(context.now());
     }
 
     /** Notes a sign of life of the other store. */
@@ -208,9 +219,10 @@ final class Link implements Destination {
             sender.tick();
             comparison.tick();
         }
-        List<String> differences = isUp
-                ? LinkDecision.differences(context.settings.clusterId(), context.details(), store, details)
-                : List.of();
+        String own = context.settings.clusterId();
+        arrivals.observe(
+                now, isInStep() && isSendingTo(own) && !details.lagging().contains(own), lagMillis);
+        List<String> differences = isUp ? LinkDecision.differences(own, context.details(), store, details) : List.of();
         return new LinkSeen(
                         store,
                         state,

@@ -101,7 +101,11 @@ final class LinkContext {
                 .map(link ->
                         new LinkDetails.Named(link.store().name(), link.store().clusterId(), link.isUp()))
                 .toList();
-        return new LinkDetails(LinkDetails.LEVEL, settings.maxValueBytes(), settings.maxSiblings(), named);
+        List<String> lagging = links.values().stream()
+                .filter(link -> !link.isInStep())
+                .map(link -> link.store().clusterId())
+                .toList();
+        return new LinkDetails(LinkDetails.LEVEL, settings.maxValueBytes(), settings.maxSiblings(), named, lagging);
     }
 
     boolean sends(Key key, KeyState state) {

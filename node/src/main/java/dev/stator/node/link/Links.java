@@ -184,6 +184,15 @@ public final class Links {
         return context.links.values().stream().anyMatch(link -> link.isUp() && link.level() < level);
     }
 
+    /** How old a renewal of a linked store may be that has not arrived yet; 0 without links (PROTOCOL rule 43). */
+    public long renewalDelayMillis() {
+        long millis = 0;
+        for (Link link : context.links.values()) {
+            millis = Math.max(millis, link.arrivalDelayMillis());
+        }
+        return millis;
+    }
+
     /** The hash of the ids of this store and all linked ones, paused ones too; 0 without links. */
     public long linkSet() {
         return linkSet;

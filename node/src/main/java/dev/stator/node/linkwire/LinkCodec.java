@@ -132,6 +132,9 @@ final class LinkCodec {
             sink.list(
                     details.links(),
                     link -> sink.text(link.name()).text(link.clusterId()).flag(link.isUp()));
+            if (!details.lagging().isEmpty()) {
+                sink.list(details.lagging(), sink::text);
+            }
         }
     }
 
@@ -147,7 +150,8 @@ final class LinkCodec {
                 source.list(
                         LINKS_MAX,
                         item -> new LinkDetails.Named(
-                                item.text(REASON_BYTES_MAX), item.text(REASON_BYTES_MAX), item.flag())));
+                                item.text(REASON_BYTES_MAX), item.text(REASON_BYTES_MAX), item.flag())),
+                source.remaining() == 0 ? List.of() : source.list(LINKS_MAX, item -> item.text(REASON_BYTES_MAX)));
     }
 
     static ByteSink writeProfile(LinkProfile profile, ByteSink sink) {

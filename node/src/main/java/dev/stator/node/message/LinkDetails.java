@@ -8,8 +8,9 @@ import java.util.Optional;
  *
  * @param level of the link protocol; the node serves the requests of all levels up to this one
  * @param links the stores that the node is linked with
+ * @param lagging the cluster IDs of those stores to which its link is not InStep; an older release tells none
  */
-public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links) {
+public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links, List<String> lagging) {
     /**
      * Level 1 has these details, takes chunks, and answers with sums that W owners hold. Level 2 divides leaves into
      * parts, and paces a backlog. Level 3 shows fields as one object. Level 4 keeps renewals.
@@ -17,7 +18,7 @@ public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Na
     public static final int LEVEL = 4;
 
     /** Stands for the details of a node of level 0, which tells none. */
-    public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of());
+    public static final LinkDetails UNKNOWN = new LinkDetails(0, 0, 0, List.of(), List.of());
 
     /** @param isUp whether that store takes the node's keys now */
     public record Named(String name, String clusterId, boolean isUp) {}

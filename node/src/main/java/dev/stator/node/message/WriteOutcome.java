@@ -45,6 +45,9 @@ public sealed interface WriteOutcome {
     /** The key has too many versions, and the write would add to them (PROTOCOL rule 13). Nothing was written. */
     record TooManySiblings(int siblings, long bytes) implements WriteOutcome {}
 
+    /** The values behind the hash in the context have changed (PROTOCOL rule 6). Nothing was written. */
+    record ContextOutdated() implements WriteOutcome {}
+
     /** The key has a value that a put wrote, and so no fields to patch (PROTOCOL rule 37). Nothing was written. */
     record PlainValue() implements WriteOutcome {}
 

@@ -40,6 +40,7 @@ public final class Records {
     private static final class Pending {
         private StoredRecord newest;
         private int unapplied;
+        private boolean delaysReads;
 
         Pending(StoredRecord newest) {
             this.newest = newest;
@@ -127,6 +128,24 @@ public final class Records {
             reader.found(now);
         } else {
             readOffLoop(key, needsBytes, reader);
+        }
+    }
+
+    /** Lets {@link #readAfterDelay} wait for the write of the key that has just begun. */
+    public void delayReads(Key key) {
+        Pending written = pending.get(key);
+        if (written != null) {
+            written.delaysReads = true;
+        }
+    }
+
+    /** Like {@link #read}, with each write for which {@link #delayReads} was called (PROTOCOL rule 41). */
+    public void readAfterDelay(Key key, RecordReader reader) {
+        Pending written = pending.get(key);
+        if (written != null && written.delaysReads) {
+            whenDurable(() -> read(key, reader));
+        } else {
+            read(key, reader);
         }
     }
 

@@ -149,7 +149,7 @@ public final class Replica {
             keep(hint, placement, answer);
         } else if (request instanceof Request.ReadHint read) {
             readHint(read, answer);
-        } else if (!placement.readers().contains(self)) {
+        } else if (!placement.readers().contains(self) && !placement.owners().contains(self)) {
             refuse(request, Reply.Reason.NOT_OWNER, answer);
         } else if (request instanceof Request.Read read) {
             read(read, answer);
@@ -182,7 +182,7 @@ public final class Replica {
     private void read(Request.Read request, Consumer<Reply> answer) {
         RecordReader whole = answering(request, answer, state -> answer.accept(new Reply.State(request.id(), state)));
         if (request.digest() == 0) {
-            records.read(request.key(), whole);
+            records.readAfterDelay(request.key(), whole);
             return;
         }
         records.readMetadata(request.key(), answering(request, answer, state -> {

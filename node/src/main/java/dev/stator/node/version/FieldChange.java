@@ -135,22 +135,38 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
      * @param versions the tombstone of a delete, or those of {@link #versionsOf}
      * @param own the coordinator's state
      * @param all the same, merged with what the asked owners know
+     * @param ofAllOwners the states of all owners of the key; empty unless each has answered
      */
-    public static FieldChange replacing(List<Sibling> versions, CausalContext context, KeyState own, KeyState all) {
+    public static FieldChange replacing(
+            List<Sibling> versions, CausalContext context, KeyState own, KeyState all, List<KeyState> ofAllOwners) {
         Set<Version> covered = new LinkedHashSet<>(all.replacedBy(context));
-        Map<FieldWrite, Sibling> tombstones = new LinkedHashMap<>();
-        for (Version version : covered) {
-            if (version.sibling().role().isNamed()) {
-                tombstones.put(FieldWrite.of(version.sibling()), tombstone(FieldRole.REMOVED, version.sibling()));
+        Set<FieldWrite> settled = new HashSet<>(settled(ofAllOwners));
+        for (Version version : all.live()) {
+            if (version.sibling().role() == FieldRole.FIELD && !covered.contains(version)) {
+                settled.remove(FieldWrite.of(version.sibling())); // the attempt stays, and so does its tombstone
             }
         }
-        List<Version> kept = all.live().stream()
-                .filter(old -> old.sibling().role().isTombstone() && !covered.contains(old))
-                .toList();
+        Map<FieldWrite, Sibling> tombstones = new LinkedHashMap<>();
+        List<Version> kept = new ArrayList<>();
+        Set<Dot> dropped = new HashSet<>();
+        for (Version version : all.live()) {
+            Sibling old = version.sibling();
+            if (!old.role().isNamed()) {
+                continue;
+            }
+            if (settled.contains(FieldWrite.of(old))) {
+                dropped.add(version.dot());
+            } else if (covered.contains(version)) {
+                tombstones.put(FieldWrite.of(old), tombstone(FieldRole.REMOVED, old));
+            } else if (old.role().isTombstone()) {
+                kept.add(version);
+            }
+        }
+        KeyState base = own.merge(new KeyState(DottedSet.ofDots(dropped), List.of(), List.of()));
         Set<Dot> surplus = new HashSet<>();
         List<Sibling> added = new ArrayList<>(versions);
         added.addAll(oldest(tombstones, kept, surplus));
-        return new FieldChange(own.without(surplus), context, added);
+        return new FieldChange(base.without(surplus), context, added);
     }
 
     /** Gives the versions their dots. The acknowledgement covers them, and no field that the write has left. */

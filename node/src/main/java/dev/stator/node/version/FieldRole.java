@@ -21,11 +21,11 @@ public enum FieldRole {
     }
 
     /** Does such a version belong to one field? Several of them then share the identity of their patch. */
-    boolean isNamed() {
+    public boolean isNamed() {
         return this != NONE && !isPatch();
     }
 
-    boolean isTombstone() {
+    public boolean isTombstone() {
         return this == REPLACED || this == REMOVED;
     }
 }

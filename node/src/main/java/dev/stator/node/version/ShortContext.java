@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The context of a read whose dots do not fit into a token (PROTOCOL rule 6). It names the newest values by their dots.
  * For the older values it has a <i>summary</i>: the time of the newest of them, and a hash of their dots. A coordinator
- * that finds values with this hash knows that the client has seen exactly these. Otherwise they stay.
+ * that finds values with this hash knows that the client has seen exactly these. Otherwise it refuses the write.
  *
  * <p>The summary has the form of a {@link KnownWrite}, so a node of an older release reads the context, and leaves the
  * older values. Pure.
@@ -46,21 +46,31 @@ public final class ShortContext {
     }
 
     /**
-     * Returns the context with the dots that its summary stands for, if the key still has these values.
+     * Returns the context with the dots that its summary stands for. It is empty if some of these values may be left,
+     * and the key has not exactly the same ones.
      *
      * @param now milliseconds since 1970
      */
-    public static CausalContext completed(CausalContext context, KeyState state, long now) {
+    public static Optional<CausalContext> completed(CausalContext context, KeyState state, long now) {
         Optional<KnownWrite> summary = summaryIn(context);
         if (summary.isEmpty()) {
-            return context;
+            return Optional.of(context);
         }
-        List<KnownWrite> writes = new ArrayList<>(context.writes());
-        writes.remove(summary.get());
-        CausalContext named = new CausalContext(context.dots(), writes);
         List<Version> others =
                 valuesBeside(context.dots(), state.at(now), summary.get().time());
-        return summaryOf(others).equals(summary.get()) ? named.union(CausalContext.ofVersions(others)) : named;
+        boolean areAllGone = others.isEmpty() && state.known().containsAll(context.dots());
+        return areAllGone || summaryOf(others).equals(summary.get())
+                ? Optional.of(withoutSummary(context).union(CausalContext.ofVersions(others)))
+                : Optional.empty();
+    }
+
+    /** Returns the context of the newest values alone. */
+    public static CausalContext withoutSummary(CausalContext context) {
+        return new CausalContext(
+                context.dots(),
+                context.writes().stream()
+                        .filter(write -> !write.dot().equals(SUMMARY))
+                        .toList());
     }
 
     private static Optional<KnownWrite> summaryIn(CausalContext context) {

@@ -143,6 +143,8 @@ final class ClientWriteCodec {
             sink.int8(CONDITION_FAILED);
         } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
             sink.int8(TOO_MANY_SIBLINGS).varint(tooMany.siblings()).varint(tooMany.bytes());
+        } else if (outcome instanceof WriteOutcome.ContextOutdated) {
+            sink.int8(TOO_MANY_SIBLINGS).varint(0).varint(0); // an older release also tells its client to get the key
         } else if (outcome instanceof WriteOutcome.Rejected rejected) {
             sink.int8(REJECTED).int8(WHYS.indexOf(rejected.why()));
             sink.varint(rejected.available()).varint(rejected.required());
@@ -177,7 +179,7 @@ final class ClientWriteCodec {
             case NOTHING_TO_RENEW -> new WriteOutcome.NothingToRenew();
             case NOTHING_TO_DELETE -> new WriteOutcome.NothingToDelete(readNumber(source));
             case CONDITION_FAILED -> new WriteOutcome.ConditionFailed();
-            case TOO_MANY_SIBLINGS -> new WriteOutcome.TooManySiblings(readNumber(source), source.varint());
+            case TOO_MANY_SIBLINGS -> tooMany(readNumber(source), source.varint());
             case REJECTED -> new WriteOutcome.Rejected(source.oneOf(WHYS), readNumber(source), readNumber(source));
             case INDETERMINATE -> new WriteOutcome.Indeterminate(readNumber(source), readNumber(source));
             case PLAIN_VALUE -> new WriteOutcome.PlainValue();
@@ -186,6 +188,12 @@ final class ClientWriteCodec {
                 new WriteOutcome.ObjectTooLarge(readNumber(source), readNumber(source), readNumber(source));
             default -> throw new MalformedBytesException("no outcome of code " + code);
         };
+    }
+
+    private static WriteOutcome tooMany(int siblings, long bytes) {
+        return siblings == 0 && bytes == 0
+                ? new WriteOutcome.ContextOutdated()
+                : new WriteOutcome.TooManySiblings(siblings, bytes);
     }
 
     private static int readNumber(ByteSource source) {

@@ -63,8 +63,8 @@ class AntiEntropyStoriesTest {
 
     @Test
     void differentWritesOfTwoOwnersReachBoth() {
-        missedBy("c", () -> missedBy("b", () -> story.node("a").write(put("milk"))));
-        missedBy("c", () -> missedBy("a", () -> story.node("b").write(put("tea"))));
+        missedBy("c", () -> missedBy("b", () -> story.node("a").write(put("milk", CausalContext.EMPTY))));
+        missedBy("c", () -> missedBy("a", () -> story.node("b").write(put("tea", CausalContext.EMPTY))));
 
         story.compareTrees();
         story.pass(2 * ROUND_MILLIS);
@@ -182,7 +182,7 @@ class AntiEntropyStoriesTest {
 
     @Test
     void damagedRecordWithoutOtherCopiesIsDropped() {
-        missedBy("c", () -> missedBy("b", () -> story.node("a").write(put("milk"))));
+        missedBy("c", () -> missedBy("b", () -> story.node("a").write(put("milk", CausalContext.EMPTY))));
         story.node("a").damaged.add(KEY);
         story.node("a").restart();
 
@@ -228,7 +228,7 @@ class AntiEntropyStoriesTest {
         story.node("b").restart();
         story.node("b").damaged.add(KEY);
         story.hold("b", "a");
-        missedBy("a", () -> story.node("c").write(put("tea")));
+        missedBy("a", () -> story.node("c").write(put("tea", CausalContext.EMPTY)));
 
         story.hold("b", "a");
         story.node("b").get();

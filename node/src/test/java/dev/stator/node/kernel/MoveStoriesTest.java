@@ -61,6 +61,7 @@ class MoveStoriesTest {
 
         see(Phase.READ_NEW, 3);
         story.release();
+        story.pass(1);
 
         assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
         for (String owner : List.of("1", "2", "X", "Y")) {

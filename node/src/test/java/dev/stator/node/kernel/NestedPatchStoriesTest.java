@@ -9,7 +9,9 @@ import dev.stator.node.message.Condition;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,15 +51,120 @@ class NestedPatchStoriesTest extends PatchStories {
     }
 
     @Test
-    void ownerWritesANestedPatchItselfWhileAllOtherOwnersAreSilent() {
+    void slowFirstOwnerIsAwaited() {
+        a.written(patch("{'items':{'tea':1,'jam':1}}"));
+        List.of("b", "c", "d").forEach(other -> story.hold(other, "a"));
+
+        List<WriteOutcome> first = b.start(patch("{'items':{'tea':2}}"));
+        List<WriteOutcome> second = c.start(patch("{'items':{'jam':2}}"));
+        story.pass(3_000);
+        List<WriteOutcome> early = List.copyOf(first);
+        story.release();
+
+        assertThat(early).isEmpty();
+        assertThat(List.of(first, second)).allMatch(one -> one.get(0) instanceof WriteOutcome.Written);
+        assertThat(shown(b)).containsExactly("{'items':{'jam':2,'tea':2}}");
+    }
+
+    @Test
+    void busyFirstOwnerRefusesThePatch() {
+        a.holdDisk();
+        IntStream.range(0, 100).forEach(i -> a.start(patch("{'n':" + i + "}")));
+
+        List<WriteOutcome> outcomes = b.start(patch("{'items':{'tea':1}}"));
+
+        assertThat(outcomes).containsExactly(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2));
+    }
+
+    @Test
+    void ownerWritesANestedPatchItselfOnceTheSilentOwnersAreOutOfReach() {
         a.written(patch("{'items':{'tea':1}}"));
         story.hold("c", "a");
         story.hold("c", "b");
 
-        c.written(patch("{'items':{'jam':1}}"));
+        List<WriteOutcome> outcomes = c.start(patch("{'items':{'jam':1}}"));
+        story.pass(1_000);
+        c.isDisconnectedFrom("a");
+        story.pass(1_000);
+        c.isDisconnectedFrom("b");
+        story.pass(1_000);
         story.release();
 
+        assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
         assertThat(shown(b)).containsExactly("{'items':{'jam':1,'tea':1}}");
+    }
+
+    @Test
+    void nextOwnerTakesOverOnlyWhenAStoppingOwnerHasFinished() {
+        a.holdDisk();
+        List<WriteOutcome> first = d.start(patch("{'items':{'tea':1}}"));
+        List<String> finished = new ArrayList<>();
+        a.finishWrites(() -> finished.add("a"));
+
+        List<WriteOutcome> second = c.start(patch("{'items':{'tea':null,'jam':1}}"));
+        story.pass(500);
+        boolean hasWaited = finished.isEmpty() && second.isEmpty();
+        a.releaseDisk();
+        story.pass(100);
+        List.of(b, c, d).forEach(other -> other.isDisconnectedFrom("a"));
+        story.pass(100);
+
+        assertThat(hasWaited).isTrue();
+        assertThat(finished).containsExactly("a");
+        assertThat(List.of(first, second)).allMatch(one -> one.get(0) instanceof WriteOutcome.Written);
+        assertThat(shown(b)).containsExactly("{'items':{'jam':1}}");
+    }
+
+    @Test
+    void returningOwnerBuildsOnThePatchThatTheNextOwnerStillWrites() {
+        a.written(patch("{'items':{'tea':1,'jam':1}}"));
+        b.isDisconnectedFrom("a");
+        b.holdDisk();
+        b.start(patch("{'items':{'tea':2}}"));
+        story.pass(10);
+        b.reaches("a");
+
+        a.start(patch("{'items':{'jam':2}}"));
+        story.pass(500);
+        b.releaseDisk();
+
+        assertThat(shown(c)).containsExactly("{'items':{'jam':2,'tea':2}}");
+    }
+
+    @Test
+    void nextOwnerLeavesPatchesToAReturningOwnerBeforeItSeesItInReach() {
+        a.written(patch("{'items':{'tea':1,'jam':1}}"));
+        b.isDisconnectedFrom("a");
+        a.holdDisk();
+        a.start(patch("{'items':{'tea':2}}"));
+        story.pass(10);
+
+        b.start(patch("{'items':{'jam':2}}"));
+        story.pass(200);
+        b.reaches("a");
+        a.releaseDisk();
+        story.pass(200);
+
+        assertThat(shown(c)).containsExactly("{'items':{'jam':2,'tea':2}}");
+    }
+
+    @Test
+    void nodeThatAloneCannotReachTheFirstOwnerStillWritesItsPatch() {
+        d.isDisconnectedFrom("a");
+        story.hold("d", "a");
+
+        d.written(patch("{'items':{'tea':1}}"));
+
+        assertThat(shown(c)).containsExactly("{'items':{'tea':1}}");
+    }
+
+    @Test
+    void firstOwnerWithAnUnreadableRecordIsPassedOver() {
+        a.readsFail = true;
+
+        d.written(patch("{'items':{'tea':1}}"));
+
+        assertThat(shown(c)).containsExactly("{'items':{'tea':1}}");
     }
 
     @ParameterizedTest

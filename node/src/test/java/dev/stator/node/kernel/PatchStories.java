@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Spelled;
@@ -24,15 +25,23 @@ abstract class PatchStories {
 
     /** Only c gets the write, and stays cut off. */
     void aloneAtC(ClientWrite write) {
-        for (String other : List.of("a", "b", "d")) {
-            story.hold("c", other);
-            story.hold(other, "c");
-        }
+        story.loseHeldAndRelease();
+        story.hold(Request.Hint.class); // d answers, so that c decides the write
+        cutOffC("a", "b");
         c.isDisconnectedFrom("a");
         c.isDisconnectedFrom("b");
         a.isDisconnectedFrom("c");
         b.isDisconnectedFrom("c");
         assertThat(c.write(write)).isInstanceOf(WriteOutcome.Indeterminate.class);
+        story.loseHeldAndRelease();
+        cutOffC("a", "b", "d");
+    }
+
+    private void cutOffC(String... others) {
+        for (String other : others) {
+            story.hold("c", other);
+            story.hold(other, "c");
+        }
     }
 
     /** The reads repair all owners. */

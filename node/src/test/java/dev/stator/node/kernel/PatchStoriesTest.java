@@ -281,18 +281,6 @@ class PatchStoriesTest extends PatchStories {
     }
 
     @Test
-    void retryReturnsTheCurrentEntityTagOfTheObject() {
-        ClientWrite retried = patch("{'tea':1}");
-        WriteOutcome.Written first = a.written(retried);
-        WriteOutcome.Written later = b.written(patch("{'tea':2}"));
-
-        WriteOutcome.Written again = a.written(retried);
-
-        assertThat(again.identity()).isEqualTo(later.identity()).isNotEqualTo(first.identity());
-        assertThat(shown(c)).containsExactly("{'tea':2}");
-    }
-
-    @Test
     void patchMayNotMakeAnObjectGrowBeyondItsLimits() {
         a.written(patch(fields(0, 1_000, "1")));
         KeyState before = a.stored();

@@ -475,6 +475,10 @@ public final class Story {
             ring.ifPresent(this::see);
         }
 
+        void finishWrites(Runnable then) {
+            shard.finishWrites(then);
+        }
+
         void holdDisk() {
             writesWait = true;
         }

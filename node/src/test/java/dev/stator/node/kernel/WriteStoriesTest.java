@@ -162,8 +162,8 @@ class WriteStoriesTest {
 
     @Test
     void writeReplacedThroughAnAnswerAloneIsRecognised() { // PROTOCOL §1
-        story.hold("A", "B");
-        story.hold("A", "C");
+        story.hold(Request.Write.class);
+        story.hold(Request.Hint.class);
         assertThat(story.node("A").write(put("x", "u9"))).isInstanceOf(WriteOutcome.Indeterminate.class);
         CausalContext seen = CausalContext.of(story.node("A").stored());
         assertThat(story.node("A").write(put("x2", seen))).isInstanceOf(WriteOutcome.Indeterminate.class);

@@ -42,8 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Connections between linked stores, on real sockets. */
 class LinkPortTest {
     private static final LinkProfile PROFILE = new LinkProfile(16, true, 7, true, false, 1_234);
-    private static final LinkDetails DETAILS =
-            new LinkDetails(LinkDetails.LEVEL, 1 << 20, 100, List.of(new LinkDetails.Named("eu", "one", true)));
+    private static final LinkDetails DETAILS = new LinkDetails(
+            LinkDetails.LEVEL, 1 << 20, 100, List.of(new LinkDetails.Named("eu", "one", true)), List.of("one"));
     private static final Key KEY = Key.of("cart");
 
     @TempDir

@@ -11,6 +11,8 @@ final class Faults {
     static final Fault POWER_CUTS = Fault.of("power-cuts", 8 * SECONDS, NodeFaults::cutPower);
     static final Fault PAUSES = Fault.of("pauses", 3 * SECONDS, NodeFaults::pause);
     static final Fault ROLLING_RESTARTS = Fault.of("rolling-restarts", 3 * SECONDS, NodeFaults::restartNext);
+    static final Fault GRACEFUL_RESTARTS = Fault.of("graceful-restarts", SECONDS, NodeFaults::restartNextGracefully);
+    static final Fault BRIEF_PAUSES = Fault.of("brief-pauses", 2 * SECONDS, NodeFaults::pauseBriefly);
     static final Fault CLOCK_JUMPS = Fault.of("clock-jumps", 5 * SECONDS, NodeFaults::setClock);
 
     static final Fault PARTITIONS = Fault.of("partitions", 4 * SECONDS, NetworkFaults::partition);

@@ -63,6 +63,41 @@ class LinkRenewalStoriesTest extends LinkStories {
         assertThat(List.of(eu, us)).allMatch(store -> shown(store).equals(List.of("{\"tea\":1,\"user\":1}")));
     }
 
+    @Test
+    void fillingDisksKeepAnExpiredValueWhoseRenewalWaitsForAPausedLink() {
+        regions.pause(us, eu, true);
+        us.nodes().forEach(node -> node.fillDisk(0.87));
+        send(eu, new Operation.Touch(), HOUR_MILLIS, "");
+        regions.run(240);
+
+        regions.pause(us, eu, false);
+        regions.run(60);
+
+        assertThat(List.of(eu, us)).allMatch(store -> shown(store).equals(List.of("{\"user\":1}")));
+    }
+
+    @Test
+    void fullDisksKeepAnExpiredValueWhoseRenewalTheyCannotTake() {
+        us.nodes().forEach(node -> node.fillDisk(0.97));
+        regions.run(5);
+        send(eu, new Operation.MergePatch(true), HOUR_MILLIS, "{\"tea\":1}");
+        regions.run(240);
+
+        us.nodes().forEach(node -> node.fillDisk(0.5));
+        regions.run(60);
+
+        assertThat(List.of(eu, us)).allMatch(store -> shown(store).equals(List.of("{\"tea\":1,\"user\":1}")));
+    }
+
+    @Test
+    void fillingDisksDeleteExpiredValuesWhileTheLinkIsInStep() {
+        us.nodes().forEach(node -> node.fillDisk(0.87));
+
+        regions.run(240);
+
+        assertThat(LinkPromises.state(us, CART).hasValues()).isFalse();
+    }
+
     private void cutFor(long seconds) {
         regions.way(eu, us).cutUntil = eu.now() + seconds * SECONDS;
         regions.way(us, eu).cutUntil = eu.now() + seconds * SECONDS;

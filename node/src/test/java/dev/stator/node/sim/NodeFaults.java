@@ -52,6 +52,22 @@ final class NodeFaults {
         }
     }
 
+    /** The same for a process that is told to stop, as in a rolling restart. */
+    static void restartNextGracefully(SimCluster cluster, Chance chance) {
+        if (cluster.nodes().stream().allMatch(node -> node.isUpSince(STABLE_NANOS) && !node.isStopping())) {
+            chance.oneOf(cluster.nodes()).restartGracefully(chance.logarithmic(500 * MILLIS, 10 * SECONDS));
+        }
+    }
+
+    /** One process stops for so short a time that no peer suspects it. */
+    static void pauseBriefly(SimCluster cluster, Chance chance) {
+        if (cluster.nodes().stream().noneMatch(SimNode::isPaused)) {
+            SimNode node = chance.oneOf(cluster.nodes());
+            node.pause();
+            node.after(chance.between(50, 400) * MILLIS, node::resume);
+        }
+    }
+
     /** The wall clock of one node jumps by up to a day (FAILURES 84). */
     static void setClock(SimCluster cluster, Chance chance) {
         chance.oneOf(cluster.nodes()).clock().setWall(chance.between(-DAY_MILLIS, DAY_MILLIS));

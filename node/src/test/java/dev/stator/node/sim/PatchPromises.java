@@ -9,9 +9,11 @@ import dev.stator.node.sim.PatchAttempts.Attempt;
 import dev.stator.node.sim.PatchAttempts.FieldValue;
 import dev.stator.node.version.Dot;
 import dev.stator.node.version.DottedSet;
+import dev.stator.node.version.EntityTag;
 import dev.stator.node.version.FieldRole;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Version;
+import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +34,7 @@ import java.util.Set;
  *   <li>A write replaces the earlier acknowledged values of its fields if it knows them, and under gentle faults it
  *       does. A delete with a context leaves the patches that the context does not know.
  *   <li>A coordinator that knows a write decides it again only after eight others.
+ *   <li>A retried patch does not return the ETag that a later write has made.
  *   <li>At the end all nodes show the same.
  * </ol>
  */
@@ -169,6 +172,9 @@ final class PatchPromises implements Checker {
 
     @Override
     public void onEnd(Operation operation) {
+        if (operation.outcome() instanceof WriteOutcome.Written written && operation.write() != null) {
+            checkEntityTag(operation, operation.write(), written.identity());
+        }
         if (operation.outcome() instanceof WriteOutcome.Written && cluster.isInQuorum(operation)) {
             inQuorumSince.putIfAbsent(operation.write(), operation.ended());
         } else if (operation.read() instanceof ReadOutcome.Answer answer) {
@@ -184,6 +190,21 @@ final class PatchPromises implements Checker {
                 history.violated(
                         "all nodes show the same object", operation + " is not " + shownAtTheEnd.get(operation.key()));
             }
+        }
+    }
+
+    private void checkEntityTag(Operation operation, UserWrite write, WriteIdentity tag) {
+        if (write.tries().size() == 1 || !write.request().isPatch()) {
+            return;
+        }
+        List<Attempt> all = attempts.of(operation.key());
+        int first = all.stream().map(Attempt::write).toList().indexOf(write);
+        List<Attempt> making = all.subList(Math.max(0, first), all.size()).stream()
+                .filter(one -> !one.state().values().isEmpty())
+                .filter(one -> EntityTag.identityOf(one.state().values()).equals(tag))
+                .toList();
+        if (!making.isEmpty() && making.stream().noneMatch(one -> one.write() == write)) {
+            history.violated("a retry returns no ETag of a later write", operation + " has that of " + making);
         }
     }
 

@@ -123,6 +123,9 @@ enum Purpose {
         if (this == PATCHES) {
             swarm.keys = chance.between(1, 3);
             swarm.setConflictResolution(StoreSettings.ConflictResolution.SIBLINGS);
+            if (chance.happens(0.25)) {
+                patchesInTurn(swarm, chance);
+            }
             return;
         }
         swarm.isGentle = false;
@@ -137,6 +140,23 @@ enum Purpose {
             case RENEWALS -> renewals(swarm, chance);
             default -> throw new IllegalStateException("no swarm is defined for " + this);
         }
+    }
+
+    /** The users are many and quick, so that a key has patches under way whenever its first owner changes. */
+    private static void patchesInTurn(Swarm swarm, Chance chance) {
+        swarm.appliesPatchesInTurn = true;
+        swarm.isGentle = false;
+        swarm.faults = some(chance, 0.6, 2 * SECONDS, Faults.BRIEF_PAUSES);
+        swarm.faults.put(chance.happens(0.6) ? Faults.GRACEFUL_RESTARTS : Faults.MOVES, 2 * SECONDS);
+        ofQuorums(swarm, List.of(new int[] {3, 2, 2}), chance);
+        swarm.nodes = chance.between(swarm.hasMoves() ? 4 : 3, 5);
+        swarm.keys = 1;
+        swarm.users = chance.between(4, 8);
+        swarm.thinkNanos = 200 * MILLIS;
+        swarm.chaosNanos = 40 * SECONDS;
+        swarm.operationsMax = 1000;
+        swarm.delayNanos = chance.logarithmic(MILLIS / 2, 10 * MILLIS);
+        swarm.timeoutMillisMax = 5_000;
     }
 
     private static void deletion(Swarm swarm, Chance chance) {

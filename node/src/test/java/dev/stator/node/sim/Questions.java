@@ -76,7 +76,9 @@ final class Questions implements Checker {
      */
     boolean excuse(SimNode coordinator, UserWrite write) {
         long begun = write.tries().get(0).begun();
-        List<Question> questions = asked.getOrDefault(new Place(coordinator, write.request().key()), List.of()).stream()
+        List<Question> questions = asked
+                .getOrDefault(new Place(coordinator, write.request().key()), List.of())
+                .stream()
                 .filter(question -> question.askedAt >= begun)
                 .toList();
         long unanswered = questions.stream()

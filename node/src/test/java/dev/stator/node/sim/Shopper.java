@@ -74,7 +74,7 @@ final class Shopper {
         for (int i = chance.between(1, 3); i > 0; i--) {
             fields.put(chance.oneOf(FIELDS), chance.happens(0.4) ? "null" : Integer.toString(id));
         }
-        if (chance.happens(0.4)) {
+        if (chance.happens(cluster.swarm().appliesPatchesInTurn ? 0.9 : 0.4)) {
             fields.put(chance.oneOf(NESTED_FIELDS), chance.happens(0.05) ? "null" : nested(id));
         }
         byte[] body = fields.entrySet().stream()
@@ -92,7 +92,7 @@ final class Shopper {
     }
 
     private int timeout() {
-        return chance.between(200, cluster.swarm().timeoutMillisMax);
+        return chance.between(cluster.swarm().appliesPatchesInTurn ? 2_000 : 200, cluster.swarm().timeoutMillisMax);
     }
 
     private void send(UserWrite write) {

@@ -158,7 +158,7 @@ final class SimCluster {
     }
 
     List<SimNode> upNodes() {
-        return nodes.stream().filter(SimNode::isUp).toList();
+        return nodes.stream().filter(node -> node.isUp() && !node.isStopping()).toList();
     }
 
     long now() {

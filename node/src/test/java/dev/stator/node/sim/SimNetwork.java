@@ -282,7 +282,8 @@ final class SimNetwork {
     void changed(SimNode node) {
         for (SimNode other : cluster.nodes()) {
             if (!other.id().equals(node.id())) {
-                long soon = chance.happens(0.5) ? 20 * MILLIS : 2500 * MILLIS;
+                long latest = cluster.swarm().appliesPatchesInTurn ? 300 * MILLIS : 2500 * MILLIS;
+                long soon = chance.happens(0.5) ? 20 * MILLIS : latest;
                 cluster.after(chance.between(MILLIS, soon), () -> updateReachability(other, node));
                 cluster.after(chance.between(MILLIS, soon), () -> updateReachability(node, other));
             }
@@ -292,8 +293,11 @@ final class SimNetwork {
     /** A node finds out whether it reaches a peer, and the peer reaches it. */
     private void updateReachability(SimNode node, SimNode other) {
         SimNode peer = cluster.copies().at(node, other.id());
-        if (node.isUp() && !node.isPaused()) {
-            boolean works = peer.isUp() && !peer.isPaused() && isOpen(link(node, peer)) && isOpen(link(peer, node));
+        if (node.isPaused() && cluster.swarm().appliesPatchesInTurn) {
+            node.onResume(() -> updateReachability(node, other));
+        } else if (node.isUp() && !node.isPaused()) {
+            boolean missesPings = peer.isPaused() && !cluster.swarm().appliesPatchesInTurn; // its pauses are brief
+            boolean works = peer.isUp() && !missesPings && isOpen(link(node, peer)) && isOpen(link(peer, node));
             cluster.trace().note(works ? "reaches" : "cannot-reach", node.index(), peer.index(), "");
             node.kernel().reachable(peer.id(), works);
         }

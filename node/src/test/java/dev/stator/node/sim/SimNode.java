@@ -54,6 +54,7 @@ final class SimNode {
     private boolean isRestored;
     private boolean isCloned;
     private boolean isSwitchedOff;
+    private boolean isStopping;
     private boolean isPaused;
     private long pausedSince;
     private long pausedNanos;
@@ -263,6 +264,7 @@ final class SimNode {
         cluster.trace().note(isPowerLost ? "power-loss" : "kill", index, generation, "");
         resume();
         kernel = null;
+        isStopping = false;
         loops.forEach(SimLoop::end);
         loops.clear();
         disk.crash(isPowerLost).forEach(key -> cluster.history().lost(key, cluster.now()));
@@ -275,6 +277,17 @@ final class SimNode {
     void restart(boolean isPowerLost, long downNanos) {
         crash(isPowerLost);
         cluster.after(downNanos, this::start);
+    }
+
+    /** The process takes no further requests, ends the ones that it has, and starts again. */
+    void restartGracefully(long downNanos) {
+        isStopping = true;
+        cluster.trace().note("stop", index, generation, "");
+        kernel().finishWrites(() -> after(0, () -> restart(false, downNanos)));
+    }
+
+    boolean isStopping() {
+        return isStopping;
     }
 
     /** Runs the task after this many nanoseconds, if the same process still runs then. */

@@ -102,6 +102,11 @@ public final class Simulation {
         history.add(hidden);
         history.add(new PatchPromises(history, cluster, attempts, questions, purges));
         history.add(new NestedMembers(history, attempts, purges));
+        if (swarm.appliesPatchesInTurn) {
+            PatchesInTurn turns = new PatchesInTurn(history);
+            attempts.whenDecided(
+                    (made, before) -> turns.decided(made, made.state().known().union(purges.purged(made.key()))));
+        }
     }
 
     private void checkRenewals() {

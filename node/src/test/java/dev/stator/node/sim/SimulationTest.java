@@ -82,6 +82,7 @@ class SimulationTest {
             "checked a delete beside renewals",
             "field tombstone dropped",
             "checked a nested member",
+            "another owner took over nested patches",
             "checked a list",
             "checked a list with valuesSince",
             "checked for one version",

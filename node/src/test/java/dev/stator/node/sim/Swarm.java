@@ -48,6 +48,9 @@ final class Swarm {
      */
     boolean isGentle;
 
+    /** Whether no node is ever dead or cut off, and most patches are nested: see {@link PatchesInTurn}. */
+    boolean appliesPatchesInTurn;
+
     int nodes;
     StoreSettings settings;
     int shards;
@@ -307,7 +310,7 @@ final class Swarm {
     String described() {
         List<String> parts = new ArrayList<>();
         if (purpose != Purpose.NONE) {
-            parts.add("to show " + purpose);
+            parts.add("to show " + purpose + (appliesPatchesInTurn ? " in turn" : ""));
         }
         parts.add(nodes + " nodes of " + shards + " shards");
         parts.add("(" + settings.factor() + "," + settings.readQuorum() + "," + settings.writeQuorum() + ") "

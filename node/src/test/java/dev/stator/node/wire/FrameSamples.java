@@ -224,7 +224,8 @@ final class FrameSamples {
         add(
                 "LEVEL_1",
                 new LinkReply.Welcome(
-                        PROFILE, new LinkDetails(1, 4096, 200, List.of(new LinkDetails.Named("us", "two", true)))));
+                        PROFILE,
+                        new LinkDetails(1, 4096, 200, List.of(new LinkDetails.Named("us", "two", true)), List.of())));
         add(new LinkRequest.Chunk(KEY, -402, 403, 200, new byte[] {1, 2, 3}));
         add(new LinkReply.Received(203));
         add("PAUSED", LinkReply.Refused.PAUSED);

@@ -201,7 +201,10 @@ public final class RandomMessages {
                         random.nextInt(7));
             case 1 -> new WriteOutcome.NothingToDelete(random.nextInt(7));
             case 2 -> new WriteOutcome.ConditionFailed();
-            case 3 -> new WriteOutcome.TooManySiblings(random.nextInt(1000), random.nextLong() >>> 1);
+            case 3 ->
+                random.nextBoolean()
+                        ? new WriteOutcome.ContextOutdated()
+                        : new WriteOutcome.TooManySiblings(random.nextInt(1000), random.nextLong() >>> 1);
             case 4 -> new WriteOutcome.Rejected(oneOf(WriteOutcome.Why.values()), random.nextInt(7), random.nextInt(7));
             default -> new WriteOutcome.Indeterminate(random.nextInt(7), random.nextInt(7));
         };

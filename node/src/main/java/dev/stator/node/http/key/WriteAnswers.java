@@ -53,6 +53,14 @@ final class WriteAnswers {
                                     + " write with the Stator-Context of the get")
                     .with("siblings", tooMany.siblings())
                     .answer();
+        } else if (outcome instanceof WriteOutcome.ContextOutdated) {
+            return notApplied(
+                            428,
+                            "context-outdated",
+                            "the key has too many versions for a context to name them all, and some of the older ones"
+                                    + " have changed since the get: get the key again, and write with the new"
+                                    + " Stator-Context")
+                    .answer();
         } else if (outcome instanceof WriteOutcome.Rejected rejected) {
             return KeyResource.unavailable(rejected.why(), rejected.available(), rejected.required())
                     .with("outcome", Problem.NOT_APPLIED)

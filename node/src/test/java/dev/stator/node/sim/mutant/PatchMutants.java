@@ -35,12 +35,20 @@ final class PatchMutants {
                     .foundBy(672)
                     .in(
                             "version/FieldChange",
-                            "tombstone(FieldRole.REMOVED, version.sibling())",
-                            "tombstone(FieldRole.REPLACED, version.sibling())"),
+                            "tombstone(FieldRole.REMOVED, old)",
+                            "tombstone(FieldRole.REPLACED, old)"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
                     .foundBy(119)
-                    .in("coordinator/PatchDecision", "asked.ofAllOwners(own)", "List.of(own)"));
+                    .in("coordinator/PatchDecision", "asked.ofAllOwners(own)", "List.of(own)"),
+            breaking("rule 38: a retry returns no later ETag", "patch returns the current ETag")
+                    .among("PATCHES")
+                    .foundBy(16)
+                    .in("coordinator/DecidedWrite", "values.size() == 1 && isLastWrite()", "values.size() == 1"),
+            breaking("rule 41: an owner asks the one that it follows", "patch does not ask the previous owner")
+                    .among("in turn")
+                    .foundBy(16)
+                    .in("coordinator/ReadBeforeWrite", "scope.route().previousInTurn().ifPresent(asked::await);", ""));
 
     private PatchMutants() {}
 }

@@ -15,8 +15,8 @@ final class SpreadMutants {
                     .foundBy(5)
                     .in(
                             "coordinator/ReplicaWrites",
-                            "        begin(record.state());\n",
-                            "        begin(record.state());\n" + "        sendAll(toSend);\n"),
+                            "        here = records;\n",
+                            "        here = records;\n" + "        sendAll(toSend);\n"),
             breaking("rule 9: this store counts after its own fsync", "coordinator counts itself before its fsync")
                     .foundBy(1)
                     .in(
@@ -27,7 +27,7 @@ final class SpreadMutants {
                     .foundBy(109)
                     .in(
                             "coordinator/ReplicaWrites",
-                            "records.sync(progress(toSend));",
+                            "here.sync(progress(toSend));",
                             "Storage.Progress now = progress(toSend); now.applied(); now.durable();"),
             breaking("rule 9: W distinct stores", "ack counts a store twice")
                     .foundBy(4)

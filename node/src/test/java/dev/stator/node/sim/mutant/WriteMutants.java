@@ -32,10 +32,10 @@ final class WriteMutants {
             breaking("rule 12: the ack rule applies as for a new put", "retry answered from the local record")
                     .foundBy(3)
                     .in(
-                            "coordinator/WriteOperation",
-                            "keep(route, record, record.state().merge(fetched), same.ack());",
-                            "end(written(route, decided(record.state(), same.ack()),"
-                                    + " context.settings.writeQuorum(), 0), null);"),
+                            "coordinator/WriteDecider",
+                            "keep(record, record.state().merge(fetched), same.ack(), at);",
+                            "int w = context.settings.writeQuorum();"
+                                    + " next.end(decided(record.state(), same.ack(), at).written(at, w, 0, w));"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
                     .foundBy(94)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),
@@ -71,13 +71,10 @@ final class WriteMutants {
             breaking("G7: once written or sent, never a refusal", "timeout reported as failed")
                     .foundBy(2)
                     .in(
-                            "coordinator/WriteOperation",
-                            "end(context.indeterminate(acks), null);",
-                            "end(context.rejected(WriteOutcome.Why.LATE), null);")
-                    .in(
-                            "coordinator/WriteOperation",
-                            "if (mayBeApplied && !(outcome instanceof WriteOutcome.Written)) {",
-                            "if (mayBeApplied && outcome == null) {"),
+                            "coordinator/ReplicaWrites",
+                            "next.end(context.indeterminate(decision.acks()));",
+                            "next.end(context.rejected(WriteOutcome.Why.LATE));")
+                    .in("coordinator/WriteOperation", "isUnknown ? context.indeterminate(acks) : outcome", "outcome"),
             breaking("G7: silence of a coordinator is unknown", "silence of a coordinator reported as failed")
                     .foundBy(11)
                     .in(
@@ -104,18 +101,18 @@ final class WriteMutants {
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
                     .foundBy(232)
                     .in(
-                            "coordinator/WriteOperation",
-                            "} else if (!attempt.startBy().isAfter(now) && !mayBeApplied) {",
-                            "} else if (now.isAfter(deadline) && !mayBeApplied) {"),
+                            "coordinator/WriteDecider",
+                            "} else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {",
+                            "} else if (scope == null) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
                     .foundBy(41)
                     .in(
-                            "coordinator/WriteOperation",
-                            "} else if (!presence.isCertain()) {",
-                            "} else if (presence == null) {"),
+                            "coordinator/WriteDecider",
+                            "} else if (!scope.presence().isCertain()) {",
+                            "} else if (scope == null) {"),
             breaking("rule 8: no abandoned write is forwarded", "client not checked before a forward")
                     .foundBy(6)
-                    .in("coordinator/ForwardOperation", "if (!presence.isCertain()) {", "if (presence == null) {"),
+                    .in("coordinator/ForwardCall", "if (!presence.isCertain()) {", "if (presence == null) {"),
             breaking("rule 8: the second attempt asks first", "second attempt does not ask")
                     .foundBy(1)
                     .in("coordinator/ReadPlan", "|| attempt.askFirst();", ";"),
@@ -129,8 +126,11 @@ final class WriteMutants {
                     .foundBy(2)
                     .in(
                             "coordinator/WriteOperation",
-                            "timer = context.timers.after(Math.min(millis, untilDeadline), () -> {",
-                            "timer = context.timers.after(Math.max(millis, untilDeadline * 2), () -> {"));
+                            "context.timers.after(scope.remainingMillis(),",
+                            "context.timers.after(2L * scope.remainingMillis(),"),
+            breaking("rule 44: a write waits until W nodes have answered", "decided while the owners are silent")
+                    .foundBy(11)
+                    .in("coordinator/ReadBeforeWrite", ">= context.holdersNeeded(scope.route())", ">= 1"));
 
     private WriteMutants() {}
 }
