@@ -145,7 +145,8 @@ paths:
         store's `maxValueBytes`, whichever is less.
 
         The response is `204`; `200` and `300` need `Prefer: return=representation`. Its `ETag` is that of the whole
-        object as it is now, so that of a retry may include later writes of other clients.
+        object. If another write has followed the patch, as before a retry, or is concurrent with it, no condition
+        matches the tag.
       parameters:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/ContextOfPatch'
@@ -1314,7 +1315,9 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     TooManySiblings:
-      description: The key has too many versions, and the write would add to them (`too-many-siblings`).
+      description: >-
+        The key has too many versions, and the write would add to them (`too-many-siblings`). Or versions have changed
+        that the context names only by a hash (`context-outdated`).
       headers:
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
@@ -1428,6 +1431,7 @@ components:
         | `content-type` | 415 | A batch from a browser is not `application/json`. |
         | `unsupported-media-type` | 415 | The `Content-Type` is not that of a patch. |
         | `expectation-failed` | 417 | The request expects something other than `100-continue`. |
+        | `context-outdated` | 428 | Versions behind the hash in the context have changed. Get the key again. |
         | `too-many-siblings` | 428 | The key has too many versions. Get it, merge, and put with the context. |
         | `headers-too-large` | 431 | The headers have more than 32 KiB. |
         | `internal-error` | 500 | The node failed to answer, and its log says why. |
@@ -1463,6 +1467,7 @@ components:
         - https://stator.dev/problems/unsupported-media-type
         - https://stator.dev/problems/expectation-failed
         - https://stator.dev/problems/too-many-siblings
+        - https://stator.dev/problems/context-outdated
         - https://stator.dev/problems/headers-too-large
         - https://stator.dev/problems/internal-error
         - https://stator.dev/problems/transfer-coding
