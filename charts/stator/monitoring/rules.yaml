@@ -45,8 +45,8 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: Node {{ $labels.pod }} is quarantined after a disk rollback and serves no requests.
-      runbook: docs/OPERATIONS.md#a-node-quarantined-after-a-disk-rollback
+      summary: Node {{ $labels.pod }} is quarantined after a disk rollback or damage, and serves no requests.
+      runbook: docs/OPERATIONS.md#a-quarantined-node
   - alert: StatorPurgeHeldUp
     expr: max by (namespace, store, member) (stator_sweep_behind) == 1
     for: 12h

@@ -139,8 +139,8 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: shop, store: orders, pod: orders-a-2, severity: critical}
       exp_annotations:
-        summary: Node orders-a-2 is quarantined after a disk rollback and serves no requests.
-        runbook: docs/OPERATIONS.md#a-node-quarantined-after-a-disk-rollback
+        summary: Node orders-a-2 is quarantined after a disk rollback or damage, and serves no requests.
+        runbook: docs/OPERATIONS.md#a-quarantined-node
 - name: a member that delays the purge of tombstones
   interval: 1m
   input_series:

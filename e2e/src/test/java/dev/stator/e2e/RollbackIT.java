@@ -12,10 +12,12 @@ import dev.stator.ring.Key;
 import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +88,42 @@ class RollbackIT {
             assertAll(user, "third");
             try (StatorClient accepted = cluster.patientClientOf(cluster.node(BACK))) {
                 assertAll(accepted.blocking(), "third");
+            }
+        }
+    }
+
+    /** FAILURES 8. The store is stopped, so its start must also get past the damaged node. */
+    @Test
+    void nodeWithADamagedTableNamesItAndIsRefilledAfterAWipe() throws Exception {
+        try (Cluster cluster = Cluster.up(directory, "");
+                StatorClient client = cluster.patientClient()) {
+            String name = cluster.node(BACK).name();
+            putAll(client.blocking(), "first");
+            cluster.awaitFullReplication();
+            cluster.stop(BACK);
+            cluster.start(BACK); // replays the log into tables
+            Path database = Path.of(cluster.node(BACK).data(), "db");
+            cluster.inProcess("down").orFail();
+            Path table;
+            try (Stream<Path> files = Files.list(database)) {
+                table = files.filter(file -> file.toString().endsWith(".sst"))
+                        .findAny()
+                        .orElseThrow();
+            }
+            byte[] bytes = Files.readAllBytes(table);
+            bytes[bytes.length - 1] ^= 1;
+            Files.write(table, bytes);
+
+            cluster.upAgain().orFail();
+
+            assertThat(cluster.inProcess("status").orFail().out())
+                    .contains("its disk is damaged", table.getFileName().toString(), "start " + name + " --wipe");
+            assertThat(cluster.isReady(BACK)).isFalse();
+            cluster.stop(BACK);
+            cluster.inProcess("start", name, "--wipe").orFail();
+            cluster.awaitFullReplication();
+            try (StatorClient refilled = cluster.patientClientOf(cluster.node(BACK))) {
+                assertAll(refilled.blocking(), "first");
             }
         }
     }

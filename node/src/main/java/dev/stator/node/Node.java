@@ -175,7 +175,7 @@ final class Node {
                         endpoint,
                         engine.bootCounter(firstLoop),
                         new DiskHistory(engine.groupsAtStart(), engine::syncedGroups, engine.lost())),
-                new ClusterEventLogger(internode, onFatal));
+                new ClusterEventLogger(config.name(), internode, onFatal));
         new NodeMetrics(engine, background, shards, kernel, tls, loops, disk, internode.counts()).register(registry);
 
         links = new LinksWatcher(config, transport, tls, kernel.links()).register(registry);
@@ -361,7 +361,7 @@ final class Node {
                 notReady,
                 view,
                 kernel.hints(),
-                kernel.holdsNeededHints(),
+                kernel.holdsNeededHints() || engine.isDamaged(), // the hints of a damaged disk are unknown
                 kernel.treePairsDue(),
                 kernel.members(),
                 kernel.report(),

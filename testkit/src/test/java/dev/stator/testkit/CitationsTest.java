@@ -38,7 +38,7 @@ class CitationsTest {
     private static final Pattern OTHER_SECTION =
             Pattern.compile("\\b(?:API|ARCHITECTURE|CONSISTENCY|OPERATIONS|TESTING)(?:\\.md,?)? §\\d+");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern FORMER_ANCHOR = Pattern.compile("<a id=\"([a-z-]+)\"></a>\\s+#");
+    private static final Pattern FORMER_ANCHOR = Pattern.compile("<a id=\"([a-z-]+)\"></a>(?=\\s+(?:#|<a id=))");
     private static final Pattern QUOTED_HEADING = Pattern.compile("docs/([A-Z-]+\\.md), \\\\?\"([^\"\\\\]+)\\\\?\"");
     private static final Pattern LINK = Pattern.compile("(?:\\(|docs/)([A-Z-]*(?:\\.md)?)#([a-z0-9-]+)");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
@@ -131,6 +131,7 @@ class CitationsTest {
                         "a-full-disk",
                         "a-link-that-is-behind",
                         "a-node-in-doubt",
+                        "a-node-quarantined-after-a-disk-rollback",
                         "certificates",
                         "differing-copies-and-deleted-keys",
                         "too-few-nodes-answer",

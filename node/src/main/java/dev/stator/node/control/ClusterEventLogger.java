@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
  * Logs events of the cluster, updates the internode connections after a ring change, and ends the process if it must
  * not run.
  */
-public record ClusterEventLogger(Internode internode, Consumer<Throwable> onFatal) implements ClusterEvents {
+public record ClusterEventLogger(String node, Internode internode, Consumer<Throwable> onFatal)
+        implements ClusterEvents {
     private static final Logger log = LoggerFactory.getLogger(ClusterEventLogger.class);
 
     @Override
@@ -38,9 +39,15 @@ public record ClusterEventLogger(Internode internode, Consumer<Throwable> onFata
     @Override
     public void quarantine(String reason) {
         log.error(
-                "this node is quarantined after a disk rollback: it keeps its data and serves no requests; see "
-                        + "docs/OPERATIONS.md, \"A node quarantined after a disk rollback\""
-                        + " reason={}",
+                "this node is quarantined: it keeps its data and serves no requests. Its disk may hold last copies, "
+                        + "so replace it only if 'stator status' or the condition Degraded says that the others have "
+                        + "every acknowledged write: locally with 'stator stop {}; stator start {} --wipe', on "
+                        + "Kubernetes with 'kubectl delete pvc data-{} --wait=false; kubectl delete pod {}'. "
+                        + "See docs/OPERATIONS.md, \"A quarantined node\" reason={}",
+                node,
+                node,
+                node,
+                node,
                 reason);
     }
 

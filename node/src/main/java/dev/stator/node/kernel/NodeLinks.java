@@ -66,7 +66,7 @@ public final class NodeLinks implements LinkInbox {
     public void serve(String clusterId, LinkProfile other, LinkRequest request, Consumer<LinkReply> then) {
         int partition = request instanceof LinkRequest.OfPartition question ? question.partition() : 0;
         if (isQuarantined.getAsBoolean()) {
-            then.accept(new LinkReply.Failed("the other store's node is quarantined after a disk rollback"));
+            then.accept(new LinkReply.Failed("the other store's node is quarantined"));
         } else if (partition >= partitions || !isOfPartition(request)) {
             then.accept(new LinkReply.Failed("the request does not fit " + partitions + " partitions"));
         } else if (request instanceof LinkRequest.States states
@@ -127,7 +127,7 @@ public final class NodeLinks implements LinkInbox {
             public void ask(String clusterId, LinkProfile own, LinkRequest request, Consumer<LinkReply> then) {
                 Consumer<LinkReply> later = reply -> loop.execute(() -> then.accept(reply));
                 if (isQuarantined.getAsBoolean()) {
-                    later.accept(new LinkReply.Failed("this node is quarantined after a disk rollback"));
+                    later.accept(new LinkReply.Failed("this node is quarantined"));
                 } else {
                     network.ask(clusterId, own, request, later);
                 }

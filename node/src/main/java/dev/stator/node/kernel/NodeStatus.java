@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param members what gossip says of each
  * @param report what the planner of ring changes asks for
  * @param partitionBytes about how many bytes an owned partition takes on this node
- * @param quarantine why the node serves nothing, since its disk seems to have gone back in time (PROTOCOL rule 20)
+ * @param quarantine why the node serves nothing, since its disk is damaged or went back in time (PROTOCOL rule 20)
  */
 public record NodeStatus(
         String name,

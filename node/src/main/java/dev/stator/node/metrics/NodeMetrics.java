@@ -130,7 +130,7 @@ public final class NodeMetrics extends Collector {
         ClusterView view = kernel.view().orElse(null);
         all.add(gauge(
                 "stator_in_doubt",
-                "1 if this node is quarantined after a disk rollback, and serves no requests.",
+                "1 if this node is quarantined after a disk rollback or damage, and serves no requests.",
                 kernel.quarantine().isPresent() ? 1 : 0));
         all.add(gauge(
                 "stator_ring_epoch",

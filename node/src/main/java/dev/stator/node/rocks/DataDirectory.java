@@ -1,5 +1,7 @@
 package dev.stator.node.rocks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingFormatException;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +43,9 @@ import org.slf4j.LoggerFactory;
  * reserve         space for deletes on a full disk
  * manifest        the length of the database's MANIFEST
  * accept-rollback exists from the moment an administrator accepts lost writes until the next start (PROTOCOL rule 20)
+ * damaged         the damage that a running node has found in the database ({@link DiskDamage})
  * db/             RocksDB
+ * stand-in/       an empty database, which the node opens while db/ is damaged
  * native/         RocksDB's native library
  * </pre>
  *
@@ -61,10 +66,12 @@ public final class DataDirectory implements AutoCloseable {
     private static final Set<String> OWN_FILES = Set.of("db", "ring", "ring.previous", "boots", "synced", "manifest");
 
     /** The end of each message about a missing or damaged file. */
-    static final String WHAT_TO_DO = "; the node has not changed its data; what to do: "
+    private static final String WHAT_TO_DO = "; the node has not changed its data; what to do: "
             + "docs/OPERATIONS.md, \"A node that cannot open its files\"";
 
     private static final String ACCEPT_ROLLBACK = "accept-rollback";
+    private static final String DAMAGED = "damaged";
+    private static final String STAND_IN = "stand-in";
 
     private final Path path;
     private final FileChannel lock;
@@ -375,10 +382,44 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Ends the acceptance durably: it holds for one start only. */
-    void lossAccepted() throws IOException {
+    void endAcceptance() throws IOException {
         if (Files.deleteIfExists(path.resolve(ACCEPT_ROLLBACK))) {
             DurableFile.syncDirectory(path);
-            log.warn("an administrator has accepted that this node has lost writes: it serves again path={}", path);
+            log.warn("an administrator has accepted that this node has lost writes path={}", path);
+        }
+    }
+
+    /** Keeps the first damage for the next start. A note that a power loss undoes is written again. Any thread. */
+    synchronized void noteDamage(String what) throws IOException {
+        if (notedDamage().isEmpty()) {
+            Files.writeString(path.resolve(DAMAGED), what);
+        }
+    }
+
+    Optional<String> notedDamage() throws IOException {
+        Path file = path.resolve(DAMAGED);
+        return Files.exists(file) ? Optional.of(new String(Files.readAllBytes(file), UTF_8)) : Optional.empty();
+    }
+
+    void forgetDamage() throws IOException {
+        Files.deleteIfExists(path.resolve(DAMAGED));
+    }
+
+    /** Creates a directory for an empty database. It shares the lock of this one, and is not closed. */
+    DataDirectory newStandIn() throws IOException {
+        Path standIn = Files.createDirectory(path.resolve(STAND_IN));
+        Files.createFile(standIn.resolve("lock"));
+        allowNewDatabase(standIn);
+        return new DataDirectory(standIn, lock, identity);
+    }
+
+    void deleteStandIn() throws IOException {
+        if (Files.exists(path.resolve(STAND_IN))) {
+            try (Stream<Path> files = Files.walk(path.resolve(STAND_IN))) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
         }
     }
 

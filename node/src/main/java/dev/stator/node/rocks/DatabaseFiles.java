@@ -34,15 +34,15 @@ final class DatabaseFiles {
         this.directory = directory;
     }
 
-    /** Refuses a missing or truncated blob file at the start. RocksDB checks tables, but opens blob files later. */
-    void requireWholeBlobFiles(RocksDB database) throws IOException, RocksDBException {
+    /** Refuses a missing file or a truncated blob file at the start. RocksDB opens blob files only later. */
+    void requireWholeFiles(RocksDB database) throws IOException, RocksDBException {
         database.disableFileDeletions();
         try {
             for (String name : needed(database)) {
                 Path file = directory.resolve(name);
-                if (name.endsWith(".blob") && !(Files.exists(file) && hasBlobFooter(file))) {
+                if (!Files.exists(file) || (name.endsWith(".blob") && !hasBlobFooter(file))) {
                     throw new DataDirectoryException("the database in " + directory + " cannot be opened: " + file
-                            + (Files.exists(file) ? " is damaged" : " is missing") + DataDirectory.WHAT_TO_DO);
+                            + (Files.exists(file) ? " is damaged" : " is missing"));
                 }
             }
         } finally {

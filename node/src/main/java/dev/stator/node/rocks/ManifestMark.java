@@ -41,8 +41,7 @@ final class ManifestMark implements AutoCloseable {
     void requireWhole() throws IOException {
         if (Files.exists(manifest) && Files.size(manifest) < length) {
             throw new DataDirectoryException("the database in " + database + " cannot be opened: " + manifest
-                    + " is damaged: it has " + Files.size(manifest) + " bytes, and had " + length
-                    + DataDirectory.WHAT_TO_DO);
+                    + " is damaged: it has " + Files.size(manifest) + " bytes, and had " + length);
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Holder;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 /**
  * Reads single records, or their metadata ({@link IndexEntry}), for one shard. Lookups search memory only and run on
@@ -101,8 +100,7 @@ final class PointReads {
     }
 
     private static Lookup failed(RocksDBException e) {
-        boolean isDamaged = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
-        return new Lookup.Failed("read error: " + e.getMessage(), isDamaged);
+        return new Lookup.Failed("read error: " + e.getMessage(), DiskDamage.isCauseOf(e));
     }
 
     static Lookup decoded(byte[] value) {

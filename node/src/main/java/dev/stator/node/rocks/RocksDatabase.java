@@ -48,21 +48,24 @@ final class RocksDatabase implements AutoCloseable {
     private final RecordFiles recordFiles;
     private final RateLimiter rateLimiter;
     private final AtomicLong rangeCompactions = new AtomicLong();
+    private final boolean toleratesDamage;
     private boolean isClosed;
 
-    /** @param buffersLog see {@link RocksLog} */
-    static RocksDatabase open(DataDirectory directory, RocksOptions options, boolean buffersLog) throws IOException {
+    /**
+     * @param buffersLog see {@link RocksLog}
+     * @param toleratesDamage whether the database takes writes after a compaction has met damage
+     */
+    static RocksDatabase open(
+            DataDirectory directory, RocksOptions options, boolean buffersLog, boolean toleratesDamage)
+            throws IOException {
         if (!directory.mayCreateDatabase()) {
             requireDatabase(directory.database());
         }
-        NativeLibrary.load(directory.nativeLibraries());
         try {
-            return new RocksDatabase(directory, options, buffersLog);
+            return new RocksDatabase(directory, options, buffersLog, toleratesDamage);
         } catch (RocksDBException e) {
             throw new IOException(
-                    "the database in " + directory.database() + " cannot be opened: " + e.getMessage()
-                            + DataDirectory.WHAT_TO_DO,
-                    e);
+                    "the database in " + directory.database() + " cannot be opened: " + e.getMessage(), e);
         }
     }
 
@@ -81,20 +84,23 @@ final class RocksDatabase implements AutoCloseable {
 
     private static void require(Path database, Path file, String what) throws DataDirectoryException {
         if (!Files.exists(file)) {
-            throw new DataDirectoryException("the database in " + database + " cannot be opened: " + file + what
-                    + " is missing" + DataDirectory.WHAT_TO_DO);
+            throw new DataDirectoryException(
+                    "the database in " + database + " cannot be opened: " + file + what + " is missing");
         }
     }
 
-    private RocksDatabase(DataDirectory directory, RocksOptions options, boolean buffersLog)
+    private RocksDatabase(DataDirectory directory, RocksOptions options, boolean buffersLog, boolean toleratesDamage)
             throws RocksDBException, IOException {
+        this.toleratesDamage = toleratesDamage;
         try {
             SyncedMark mark = own(new SyncedMark(directory.syncedMark()));
             ManifestMark manifest = own(new ManifestMark(directory.database(), directory.manifestMark()));
             manifest.requireWhole();
             Tuning tuning = own(new Tuning(options));
             rateLimiter = tuning.rateLimiter();
-            DBOptions whole = tuning.database(buffersLog).setCreateIfMissing(directory.mayCreateDatabase());
+            DBOptions whole = tuning.database(buffersLog)
+                    .setParanoidChecks(!toleratesDamage)
+                    .setCreateIfMissing(directory.mayCreateDatabase());
             List<ColumnFamilyDescriptor> descriptors = Stream.of(Family.values())
                     .map(family -> new ColumnFamilyDescriptor(family.title(), tuning.family(family)))
                     .toList();
@@ -109,7 +115,7 @@ final class RocksDatabase implements AutoCloseable {
                     .setExclusiveManualCompaction(false) // writes go on, and need compaction too
                     .setCanceled(false)); // otherwise a running compaction does not see a later change
             files = new DatabaseFiles(directory.database());
-            files.requireWholeBlobFiles(database);
+            files.requireWholeFiles(database);
             recordFiles = new RecordFiles(database, handle(Family.RECORDS), directory.database());
             directory.databaseCreated();
             manifest.update(database);
@@ -125,7 +131,7 @@ final class RocksDatabase implements AutoCloseable {
             if (buffersLog) {
                 readAhead.start();
             }
-            directory.lossAccepted();
+            directory.endAcceptance();
         } catch (RocksDBException | IOException | RuntimeException e) {
             closeNatives();
             throw e;
@@ -135,6 +141,10 @@ final class RocksDatabase implements AutoCloseable {
     private <T extends AutoCloseable> T own(T nativeObject) {
         natives.add(nativeObject);
         return nativeObject;
+    }
+
+    boolean toleratesDamage() {
+        return toleratesDamage;
     }
 
     RocksLog log() {

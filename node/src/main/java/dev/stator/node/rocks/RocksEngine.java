@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ public final class RocksEngine implements AutoCloseable {
 
     private final DataDirectory directory;
     private final RocksDatabase database;
+    private final Optional<String> damage;
     private final GroupCommit groupCommit;
     private final CommitCounters counters;
     private final PointReads.ReadCounters readCounters = new PointReads.ReadCounters(new LongAdder(), new LongAdder());
@@ -56,13 +58,14 @@ public final class RocksEngine implements AutoCloseable {
 
     private RocksEngine(
             DataDirectory directory,
-            RocksDatabase database,
+            DiskDamage.Opened opened,
             CommitLog commitLog,
             RocksOptions options,
-            Consumer<IOException> onFatal) {
+            Consumer<IOException> exit) {
         this.directory = directory;
-        this.database = database;
-        this.onFatal = onFatal;
+        this.database = opened.database();
+        this.damage = opened.damage();
+        this.onFatal = failure -> exit.accept(DiskDamage.noted(directory, failure));
         this.acknowledgesAfterSync = directory.settings().durability() == Durability.FSYNC;
         this.counters = new CommitCounters();
         this.groupCommit = new GroupCommit(
@@ -77,10 +80,11 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /**
-     * Opens the database of a directory and replays its log.
+     * Opens the database of a directory and replays its log. If it is damaged, the engine is empty and reports {@link
+     * #lost}.
      *
-     * @param onFatal called once, on a thread of the engine, when a write or an fsync has failed and all later writes
-     *     will fail. The node then exits; after a restart it has all durable writes
+     * @param onFatal called on a thread of the engine when a write or an fsync has failed and all later writes will
+     *     fail, or when a read has met {@link DiskDamage}. The node then exits; after a restart it has all durable writes
      */
     public static RocksEngine open(DataDirectory directory, RocksOptions options, Consumer<IOException> onFatal)
             throws IOException {
@@ -95,8 +99,8 @@ public final class RocksEngine implements AutoCloseable {
             Function<RocksDatabase, CommitLog> commitLog)
             throws IOException {
         boolean isFsync = directory.settings().durability() == Durability.FSYNC;
-        RocksDatabase database = RocksDatabase.open(directory, options, isFsync);
-        RocksEngine engine = new RocksEngine(directory, database, commitLog.apply(database), options, onFatal);
+        DiskDamage.Opened opened = DiskDamage.open(directory, options, isFsync);
+        RocksEngine engine = new RocksEngine(directory, opened, commitLog.apply(opened.database()), options, onFatal);
         engine.groupCommit.start();
         engine.space.start();
         engine.blobs.start();
@@ -126,9 +130,21 @@ public final class RocksEngine implements AutoCloseable {
         return database.log().synced();
     }
 
-    /** Describes missing groups that had reached the disk. */
+    /** Describes missing groups that had reached the disk, or the damage that keeps the database closed. */
     public Optional<String> lost() {
-        return database.log().lost();
+        return damage.or(database.log()::lost);
+    }
+
+    /** Whether the database is damaged and closed, so that its content is unknown. */
+    public boolean isDamaged() {
+        return damage.isPresent();
+    }
+
+    /** A scan or the read of a note has failed. Unlike the read of one record, it has no repair. Any thread. */
+    void readFailed(RocksDBException failure) {
+        if (DiskDamage.isCauseOf(failure) && !database.toleratesDamage()) {
+            onFatal.accept(new IOException("a read failed: " + failure.getMessage(), failure));
+        }
     }
 
     /** The size of the writes that are not durable yet. Any thread. */

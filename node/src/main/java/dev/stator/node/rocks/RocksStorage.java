@@ -129,6 +129,7 @@ final class RocksStorage implements Storage {
             try {
                 answer = read.now();
             } catch (RocksDBException e) {
+                engine.readFailed(e);
                 answer = failed.apply("read error: " + e.getMessage());
             }
             answer(then, answer);

@@ -90,7 +90,6 @@ final class Tuning implements AutoCloseable {
     DBOptions database(boolean buffersLog) {
         return own(new DBOptions())
                 .setCreateMissingColumnFamilies(true)
-                .setParanoidChecks(true)
                 .setMaxBackgroundJobs(options.backgroundJobs())
                 .setMaxOpenFiles(-1)
                 .setBytesPerSync(MIB)

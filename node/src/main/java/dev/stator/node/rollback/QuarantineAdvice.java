@@ -81,12 +81,14 @@ public record QuarantineAdvice(Action then, int missing) {
     public String text() {
         return switch (then) {
             case MAKE_NEW ->
-                "the other owners have every acknowledged write: reattach the newer disk, or start the node with an"
-                        + " empty disk";
+                "the other owners have every acknowledged write: start the node with an empty disk, or with an"
+                        + " intact and current one";
             case WAIT_FOR_HUMAN ->
-                missing
-                        + " owners of a partition are quarantined or dead, so the others may lack acknowledged writes:"
-                        + " reattach newer disks, or accept that writes are lost and deletes undone";
+                (missing == 1
+                                ? "a write needs only one disk"
+                                : missing + " owners of a partition are quarantined or dead")
+                        + ", so this disk may hold the last copy of acknowledged writes: keep it, and bring back the"
+                        + " missing nodes or current disks, or accept that writes are lost and deletes undone";
             case LOOK_AGAIN -> LATER;
         };
     }

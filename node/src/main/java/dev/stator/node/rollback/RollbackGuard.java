@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class RollbackGuard {
     /** Called on shard 0's loop; must not block. */
     public interface Events {
-        /** The disk seems to have gone back in time. */
+        /** The disk is damaged, or seems to have gone back in time. */
         void quarantine(String reason);
 
         /** The node found a rollback while it served, and has noted it on disk: it must restart quarantined. */

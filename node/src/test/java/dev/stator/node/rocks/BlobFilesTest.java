@@ -203,15 +203,15 @@ class BlobFilesTest extends OpenEngine {
     }
 
     @Test
-    void missingOrCutFileStopsTheStartAndCanBeRestored() throws IOException {
+    void missingOrCutFileIsReportedAtTheStartAndCanBeRestored() throws IOException {
         Path file = oldestFile();
         byte[] whole = Files.readAllBytes(file);
         engine.close();
 
         Files.delete(file);
-        assertStartIsRefusedFor(file);
+        assertStartReports(file);
         Files.write(file, Arrays.copyOf(whole, whole.length / 2));
-        assertStartIsRefusedFor(file);
+        assertStartReports(file);
 
         Files.write(file, whole);
         reopen();
@@ -236,11 +236,11 @@ class BlobFilesTest extends OpenEngine {
         assertThat(shard.read("k7")).isEqualTo(new Lookup.Found(record(7, VALUE_BYTES)));
     }
 
-    private void assertStartIsRefusedFor(Path file) {
-        assertThatThrownBy(() ->
-                        RocksEngine.open(directory, options(), fatal -> {}).close())
-                .hasMessageContaining(String.valueOf(file.getFileName()))
-                .hasMessageContaining(DataDirectory.WHAT_TO_DO);
+    private void assertStartReports(Path file) throws IOException {
+        try (RocksEngine started = RocksEngine.open(directory, options(), fatal -> {})) {
+            assertThat(started.lost().orElseThrow())
+                    .contains("its disk is damaged", String.valueOf(file.getFileName()));
+        }
     }
 
     private void write(int first, int end, int bytes) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node that lost a file, or has a damaged one, is never created again. It serves with all of its data, or stops and
- * changes nothing.
+ * A node that lost a file, or has a damaged one, is never created again. It serves with all of its data, or serves
+ * nothing and changes nothing.
  */
 class LostFilesTest {
     private static final int RECORDS = 60;
@@ -50,7 +50,7 @@ class LostFilesTest {
     }
 
     @Test
-    void missingNeededFileStopsEachStartAndCanBeRestored() throws IOException {
+    void missingNeededFileIsReportedAtEachStartAndCanBeRestored() throws IOException {
         for (String name : NEEDED) {
             Path file = copyWithout(name, Files::delete);
 
@@ -62,7 +62,7 @@ class LostFilesTest {
     }
 
     @Test
-    void damagedFileThatIsNeededStopsEachStartAndIsNamed() throws IOException {
+    void damagedFileThatIsNeededIsNamedAtEachStart() throws IOException {
         Map<String, UnaryOperator<byte[]>> damages = Map.of(
                 "emptied", bytes -> new byte[0],
                 "cut", bytes -> Arrays.copyOf(bytes, bytes.length / 2),
@@ -78,7 +78,7 @@ class LostFilesTest {
 
     /** RocksDB opens some such databases, and deletes the tables that the rest of the file does not list. */
     @Test
-    void manifestThatWasCutAnywhereStopsEachStart() throws IOException {
+    void manifestThatWasCutAnywhereIsReportedAtEachStart() throws IOException {
         Path manifest = copyWithout("db/MANIFEST-", file -> {});
         byte[] whole = Files.readAllBytes(manifest);
 
@@ -155,24 +155,29 @@ class LostFilesTest {
     private void assertIsRefusedTwice(String name, String inMessage) throws IOException {
         Map<String, Integer> before = contents();
         for (int start = 0; start < 2; start++) {
-            assertThatThrownBy(() -> openEngine(copy, engine -> {}))
-                    .as("start %d without %s", start, name)
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContaining(inMessage)
-                    .hasMessageContaining(WHAT_TO_DO);
+            if (name.equals("store")) { // without its disk ID, a node cannot run in quarantine
+                assertThatThrownBy(() -> openEngine(copy, engine -> {}))
+                        .isInstanceOf(IOException.class)
+                        .hasMessageContaining(inMessage)
+                        .hasMessageContaining(WHAT_TO_DO);
+            } else {
+                openEngine(copy, engine -> assertThat(engine.lost().orElse(""))
+                        .as(name)
+                        .contains("its disk is damaged", inMessage));
+            }
             assertThat(contents())
                     .as("files after start %d without %s", start, name)
                     .isEqualTo(before);
         }
     }
 
-    /** Returns the files of the directory, without RocksDB's own log of events. */
+    /** Returns the files of the directory, without those that hold no data. */
     private Map<String, Integer> contents() throws IOException {
         Map<String, Integer> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(copy)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String name = copy.relativize(file).toString();
-                if (!name.startsWith("db/LO") && !name.startsWith("native")) {
+                if (Stream.of("db/LO", "native", "stand-in", "accept-rollback").noneMatch(name::startsWith)) {
                     contents.put(name, Arrays.hashCode(Files.readAllBytes(file)));
                 }
             }

@@ -2,12 +2,17 @@ package dev.stator.node.rocks;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives each test of a class an engine on an empty directory, with one shard. */
 abstract class OpenEngine {
+    /** The failures for which the open engine would have ended the process. */
+    final List<IOException> exits = new CopyOnWriteArrayList<>();
+
     Path path;
     DataDirectory directory;
     RocksEngine engine;
@@ -19,9 +24,10 @@ abstract class OpenEngine {
         open();
     }
 
-    private void open() throws IOException {
+    final void open() throws IOException {
+        exits.clear();
         directory = DataDirectory.open(path, TestRecords.SETTINGS);
-        engine = RocksEngine.open(directory, options(), fatal -> {});
+        engine = RocksEngine.open(directory, options(), exits::add);
         shard = new TestShard(engine);
     }
 

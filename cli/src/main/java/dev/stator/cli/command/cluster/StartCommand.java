@@ -23,8 +23,8 @@ public final class StartCommand extends Subcommand {
 
     @Option(
             names = "--accept-rollback",
-            description = "Start a node that is quarantined after a disk rollback (state 'in doubt') with its data."
-                    + " Later writes that only this node held are lost, and deletes may be undone.")
+            description = "Start a node that is quarantined (state 'in doubt') with its rolled-back or damaged data."
+                    + " Writes that only this node held are lost, and deletes may be undone.")
     private boolean isRollbackAccepted;
 
     @Mixin

@@ -5,6 +5,7 @@ import dev.stator.cli.command.DataOption;
 import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.Table;
 import dev.stator.cli.local.ChangeState;
+import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
 import dev.stator.cli.local.LocalCommands;
@@ -70,7 +71,7 @@ public final class StatusCommand extends Subcommand {
         return fields;
     }
 
-    private void print(ClusterStatus status) {
+    private void print(ClusterStatus status) throws Failure {
         long epoch = status.epoch();
         List<Map<String, Object>> nodes = status.nodes();
         terminal().out().println("store " + status.name() + ", ring epoch " + (epoch == 0 ? "unknown" : epoch));
@@ -106,9 +107,19 @@ public final class StatusCommand extends Subcommand {
                 terminal()
                         .out()
                         .println(node.get("name") + " is quarantined (in doubt) and serves no requests: "
-                                + node.get("inDoubt") + ". docs/OPERATIONS.md says what to do");
+                                + node.get("inDoubt") + ".");
+                terminal().out().println(remedies(data.directory(), String.valueOf(node.get("name"))));
             }
         }
+    }
+
+    private static String remedies(ClusterDirectory directory, String node) {
+        String restart = directory.command("stop " + node) + ", then ";
+        return "  Only if the other owners have every acknowledged write, replace its disk: "
+                + restart + directory.command("start " + node + " --wipe")
+                + "\n  To accept a loss and serve what the disk has: "
+                + restart + directory.command("start " + node + " --accept-rollback")
+                + "\n  See \"A quarantined node\" in docs/OPERATIONS.md.";
     }
 
     static String sentence(LinkReport link) {

@@ -21,7 +21,7 @@ import java.util.Set;
  * @param treePairsDue the comparisons with other owners that it still has to make
  * @param replicaBytes about how many bytes a partition takes that it owns; nodes of the first version do not report it
  * @param transferRate how fast replicas are copied to it
- * @param quarantine the reason why it serves nothing, if its disk went back in time (PROTOCOL rule 20)
+ * @param quarantine the reason why it serves nothing, if its disk is damaged or went back in time (PROTOCOL rule 20)
  * @param unreachable the members that it cannot reach
  * @param diskReport its progress with changes of the ring; nodes of the first version do not report it
  * @param links its links to other stores; empty if its release knows no links

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says which nodes serve nothing because their disks went back in time (PROTOCOL rule 20), and what to do. An
- * acknowledged write is on W disks. So while fewer than W nodes are quarantined or missing, the others have every
- * write, and a quarantined node may start with an empty disk.
+ * Says which nodes serve nothing because their disks are damaged or went back in time (PROTOCOL rule 20), and what to
+ * do. An acknowledged write is on W disks. So while fewer than W nodes are quarantined or missing, the others have
+ * every write, and a quarantined node may start with an empty disk.
  */
 final class QuarantinedNodes {
-    /** Why a store is degraded whose disks went back in time. */
+    /** Why a store is degraded whose disks are damaged or went back in time. */
     static final String REASON = "StoreInDoubt";
 
     private QuarantinedNodes() {}
@@ -30,7 +30,7 @@ final class QuarantinedNodes {
         List<String> reasons = new ArrayList<>();
         seen.reports().forEach((name, report) -> report.quarantine().ifPresent(why -> {
             nodes.add(name);
-            reasons.add(name + " is quarantined after a disk rollback and serves no requests: " + why);
+            reasons.add(name + " is quarantined and serves no requests: " + why);
         }));
         if (nodes.isEmpty()) {
             return Optional.empty();
@@ -40,14 +40,13 @@ final class QuarantinedNodes {
                 ? "The other nodes have every acknowledged write. Let " + nodes.get(0)
                         + " start with an empty disk: kubectl delete pvc " + volume(seen, nodes.get(0))
                         + " --wait=false; kubectl delete pod " + nodes.get(0)
-                : "The other nodes may lack acknowledged writes. Bring the newer disks or the missing nodes back. If "
-                        + "they are lost, let "
+                : "The volume may hold the last copy of acknowledged writes, so keep it. Bring the missing nodes or "
+                        + "current disks back. If there are none, let "
                         + nodes.get(0) + " continue with the data on its disk: kubectl annotate kvs "
                         + store.getMetadata().getName() + " " + RollbackDecision.ANNOTATION + "=" + nodes.get(0);
         return Optional.of(Hold.stuck(
                 REASON,
-                Obstacles.listed(reasons) + ". " + what
-                        + ". See \"A node quarantined after a disk rollback\" in docs/OPERATIONS.md"));
+                Obstacles.listed(reasons) + ". " + what + ". See \"A quarantined node\" in docs/OPERATIONS.md"));
     }
 
     /** Returns how many nodes are not known to have all that they should have; all of them while replicas move. */

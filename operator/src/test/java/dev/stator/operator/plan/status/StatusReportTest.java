@@ -237,11 +237,11 @@ class StatusReportTest {
         assertThat(ConditionValue.find(status.conditions(), "Degraded")
                         .orElseThrow()
                         .getMessage())
-                .contains("cart-std-1 is quarantined after a disk rollback and serves no requests:"
-                        + " others have heard of 9 groups")
+                .contains("cart-std-1 is quarantined and serves no requests:" + " others have heard of 9 groups")
                 .contains("kubectl delete pvc data-cart-std-1 --wait=false; kubectl delete pod cart-std-1");
         assertThat(message(status(scene.quarantine(2)), "Degraded"))
                 .as("W nodes are in doubt")
+                .contains("may hold the last copy")
                 .contains("kubectl annotate kvs cart stator.dev/accept-rollback=cart-std-1")
                 .doesNotContain("delete");
     }
