@@ -1,10 +1,14 @@
 package dev.stator.node.rocks;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -19,6 +23,12 @@ import org.rocksdb.RocksDBException;
 final class ManifestMark implements AutoCloseable {
     private static final String PREFIX = "MANIFEST-";
     private static final int LENGTH_BITS = 36;
+
+    // RocksDB's log format: no record crosses a block, and its header has a masked checksum, a length and a type
+    private static final int BLOCK_BYTES = 32 << 10;
+    private static final int HEADER_BYTES = 7;
+    private static final int CRC_ROTATION = 15;
+    private static final int CRC_OFFSET = 0xa282ead8;
 
     /** RocksDB tells the length only with a list of all files, and the next fsync waits for that list. */
     private static final int FILES_PER_SECOND = 1_000;
@@ -37,12 +47,42 @@ final class ManifestMark implements AutoCloseable {
         length = known & ((1L << LENGTH_BITS) - 1);
     }
 
-    /** Refuses a truncated MANIFEST, before the database opens. */
+    /** Refuses a truncated or altered MANIFEST, before the database opens. */
     void requireWhole() throws IOException {
         if (Files.exists(manifest) && Files.size(manifest) < length) {
             throw new DataDirectoryException("the database in " + database + " cannot be opened: " + manifest
                     + " is damaged: it has " + Files.size(manifest) + " bytes, and had " + length);
         }
+        if (Files.exists(manifest) && !hasIntactRecords()) {
+            throw new DataDirectoryException(manifest + " has a record with a wrong checksum");
+        }
+    }
+
+    /**
+     * Checks the synced part. RocksDB trusts the header of a record before its checksum: it takes a wrong length for
+     * the end of the file, and a wrong type can make it loop for ever.
+     */
+    private boolean hasIntactRecords() throws IOException {
+        try (InputStream file = Files.newInputStream(manifest)) {
+            for (long left = length; left > 0; left -= BLOCK_BYTES) {
+                ByteBuffer block = ByteBuffer.wrap(file.readNBytes((int) Math.min(left, BLOCK_BYTES)))
+                        .order(ByteOrder.LITTLE_ENDIAN);
+                while (block.remaining() >= HEADER_BYTES) {
+                    int stored = block.getInt();
+                    int checked = 1 + Short.toUnsignedInt(block.getShort()); // the type and the content
+                    if (checked > block.remaining()) {
+                        return false;
+                    }
+                    CRC32C crc = new CRC32C();
+                    crc.update(block.array(), block.position(), checked);
+                    if (stored != Integer.rotateRight((int) crc.getValue(), CRC_ROTATION) + CRC_OFFSET) {
+                        return false;
+                    }
+                    block.position(block.position() + checked);
+                }
+            }
+        }
+        return true;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.node.port.Storage.Lookup;
@@ -87,6 +88,40 @@ class LostFilesTest {
 
             assertIsRefusedTwice("the end of MANIFEST", "MANIFEST");
         }
+    }
+
+    /** RocksDB never returns from opening some such databases. */
+    @Test
+    void manifestWithAFlippedBitIsReportedAtEachStart() throws IOException {
+        Path manifest = copyWithout("db/MANIFEST-", file -> {});
+        byte[] whole = Files.readAllBytes(manifest);
+        int second = 7 + whole[4]; // a header has four bytes of checksum, two of length, and the type
+
+        for (int at : new int[] {second, second + 5, second + 6, whole.length / 2, whole.length - 1}) {
+            byte[] flipped = whole.clone();
+            flipped[at] ^= 4;
+            Files.write(manifest, flipped);
+
+            assertIsRefusedTwice("a bit of MANIFEST", "MANIFEST");
+        }
+    }
+
+    @Test
+    void intactManifestOfSeveralBlocksIsAccepted() throws IOException {
+        String longKey = "k".repeat(1_000); // the MANIFEST has the first and the last key of each new table
+        openEngine(store, engine -> {
+            try (TestShard shard = new TestShard(engine)) {
+                for (int i = 0; i < 40; i++) {
+                    shard.write(longKey + i, "milk").awaitSettled();
+                    assertThatCode(() -> engine.database().compact(Family.RECORDS, null, null))
+                            .doesNotThrowAnyException();
+                }
+                shard.write("last", "bread").awaitSettled();
+            }
+        });
+        assertThat(Files.size(copyWithout("db/MANIFEST-", file -> {}))).isGreaterThan(32 << 10);
+
+        open(copy, (directory, shard) -> assertHasAllRecords(shard));
     }
 
     @Test
