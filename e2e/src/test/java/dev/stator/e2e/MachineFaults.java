@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Injects faults of a machine into single nodes: a wrong wall clock, and failing or slow fsyncs. The library {@code faults.c}
- * intercepts calls of the processes to the C library; the product itself has no code for this. Needs Linux and a C
- * compiler.
+ * Injects faults of a machine into single nodes: a wrong wall clock, and failing or slow fsyncs. The library {@code
+ * faults.c} intercepts calls of the processes to the C library; the product itself has no code for this. Needs Linux
+ * and a C compiler.
  */
 final class MachineFaults {
     private static final int NODES = 5;

@@ -39,8 +39,8 @@ import org.apache.commons.codec.digest.DigestUtils;
  * too large for one patch is written as siblings are, in {@link ObjectParts}; an empty part then has the mark.
  *
  * <p>A write id is a hash of context and version. So a put that is repeated, in this run or in the next one after an
- * interruption, is the same write; after a delete it is a new one. Nodes raise their limits only for
- * this exact form of ID (docs/IMPORT.md).
+ * interruption, is the same write; after a delete it is a new one. Nodes raise their limits only for this exact form of
+ * ID (docs/IMPORT.md).
  */
 final class KeyImport {
     private static final Duration TTL_MAX = Duration.ofDays(3_650);

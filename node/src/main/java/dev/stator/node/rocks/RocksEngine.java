@@ -84,7 +84,8 @@ public final class RocksEngine implements AutoCloseable {
      * #lost}.
      *
      * @param onFatal called on a thread of the engine when a write or an fsync has failed and all later writes will
-     *     fail, or when a read has met {@link DiskDamage}. The node then exits; after a restart it has all durable writes
+     *     fail, or when a read has met {@link DiskDamage}. The node then exits; after a restart it has all durable
+     *     writes
      */
     public static RocksEngine open(DataDirectory directory, RocksOptions options, Consumer<IOException> onFatal)
             throws IOException {
