@@ -4,7 +4,7 @@ import static dev.stator.node.sim.mutant.Mutant.breaking;
 
 import java.util.List;
 
-/** Objects and patches: PROTOCOL §7. */
+/** Objects and patches: PROTOCOL §7. {@code NestedPatchStoriesTest} guards the races of rule 41 that seeds miss. */
 final class PatchMutants {
     static final List<Mutant> ALL = List.of(
             breaking("rule 37: a patch merges what the asked owners know", "patch starts from the own record")
@@ -24,31 +24,34 @@ final class PatchMutants {
                                     + " new CausalContext(DottedSet.ofDots(replaced), List.of()), added);"),
             breaking("rule 38: concurrent objects of a field are joined", "patch's latest object alone is shown")
                     .among("PATCHES")
-                    .foundBy(54)
+                    .foundBy(287)
                     .in("version/FieldObject", "versions.size() == 1 || !isObject(first)", "versions.size() > 0"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
-                    .foundBy(263)
+                    .foundBy(331)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a delete hides all attempts of a field", "patch's other attempt outlasts a delete")
                     .among("PATCHES")
-                    .foundBy(672)
+                    .foundBy(1662)
                     .in(
                             "version/FieldChange",
                             "tombstone(FieldRole.REMOVED, old)",
                             "tombstone(FieldRole.REPLACED, old)"),
             breaking("rule 39: a tombstone stays until all owners hold it", "patch drops tombstones unasked")
                     .among("PATCHES")
-                    .foundBy(119)
+                    .foundBy(559)
                     .in("coordinator/PatchDecision", "asked.ofAllOwners(own)", "List.of(own)"),
             breaking("rule 38: a retry returns no later ETag", "patch returns the current ETag")
                     .among("PATCHES")
                     .foundBy(16)
                     .in("coordinator/DecidedWrite", "values.size() == 1 && isLastWrite()", "values.size() == 1"),
-            breaking("rule 41: an owner asks the one that it follows", "patch does not ask the previous owner")
+            breaking("rule 41: a slow first owner is awaited", "patch passes a slow owner over")
                     .among("in turn")
-                    .foundBy(16)
-                    .in("coordinator/ReadBeforeWrite", "scope.route().previousInTurn().ifPresent(asked::await);", ""));
+                    .foundBy(73)
+                    .in(
+                            "coordinator/NestedPatchOperation",
+                            "context.route(write.key()).view().isReachable(owner)",
+                            "!passedOver.add(owner)"));
 
     private PatchMutants() {}
 }

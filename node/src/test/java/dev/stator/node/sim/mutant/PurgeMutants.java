@@ -48,7 +48,7 @@ final class PurgeMutants {
                     .among("PURGE_RACES")
                     .in("handoff/HintBook", DURABLY_GONE, "drain.gone(born);"),
             breaking("rule 14: once every hint is gone", "drained though hints are left")
-                    .foundBy(301)
+                    .foundBy(318)
                     .in(
                             "handoff/HintDrain",
                             "return oldest == null ? ripe : Math.min(ripe, oldest.getKey());",

@@ -18,7 +18,7 @@ final class WriteMutants {
                             "asksAsPlain ? settings.askQuorum() : 1;",
                             "asksAsPlain ? settings.readQuorum() : 1;"),
             breaking("§1: a plain put has seen what the answers know", "plain put sees its own record only")
-                    .foundBy(52)
+                    .foundBy(56)
                     .in(
                             "coordinator/WriteDecision",
                             "CausalContext.of(known).union(seenIn(seen, asked))",
@@ -56,7 +56,7 @@ final class WriteMutants {
                                     + " && !holds(write.condition(), asked.mergedWith(own).values())) {"
                                     + " return Optional.of(new ConditionFailed()); }\n        if (!here.isEmpty()) {"),
             breaking("rule 18: checked on the answers and the record", "condition on the stale record")
-                    .foundBy(22)
+                    .foundBy(26)
                     .in(
                             "coordinator/WriteDecision",
                             "!holds(write.condition(), all.at(now).values())) {",
@@ -69,7 +69,7 @@ final class WriteMutants {
                     .foundBy(9)
                     .in("coordinator/WriteDecision", "asked.isEnough() && all.isAbsent()) {", "all.isAbsent()) {"),
             breaking("G7: once written or sent, never a refusal", "timeout reported as failed")
-                    .foundBy(2)
+                    .foundBy(3)
                     .in(
                             "coordinator/ReplicaWrites",
                             "next.end(context.indeterminate(decision.acks()));",
@@ -92,20 +92,20 @@ final class WriteMutants {
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
-                    .foundBy(1962)
+                    .foundBy(3686)
                     .among("REFUSALS")
                     .in(
                             "coordinator/ForwardDecision",
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(232)
+                    .foundBy(491)
                     .in(
                             "coordinator/WriteDecider",
                             "} else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {",
                             "} else if (scope == null) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
-                    .foundBy(41)
+                    .foundBy(61)
                     .in(
                             "coordinator/WriteDecider",
                             "} else if (!scope.presence().isCertain()) {",
@@ -123,7 +123,7 @@ final class WriteMutants {
                             "if (!heard.add(new Heard(from, request.id()))) {",
                             "if (!heard.add(new Heard(from, request.id())) && request.timeoutMillis() < 0) {"),
             breaking("§2: a write ends by its deadline", "write without a deadline")
-                    .foundBy(2)
+                    .foundBy(7)
                     .in(
                             "coordinator/WriteOperation",
                             "context.timers.after(scope.remainingMillis(),",
