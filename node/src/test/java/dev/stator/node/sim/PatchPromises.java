@@ -110,15 +110,18 @@ final class PatchPromises implements Checker {
         }
     }
 
-    /** A delete's context covers fields and field tombstones, of which its coordinator may be unable to learn. */
+    /**
+     * A delete's context covers fields and field tombstones that its coordinator lacks. It cannot learn of them without
+     * the owners' answers, or before W owners hold them.
+     */
     private void noteUnlearned(Attempt delete, KeyState before) {
         DottedSet seen = delete.write().request().context().orElseThrow().dots();
-        if (!questions.excuse(delete.maker(), delete.write())) {
-            return;
-        }
+        boolean lackedAnswers = questions.excuse(delete.maker(), delete.write());
+        long begun = delete.write().tries().get(0).begun();
         Set<FieldValue> renewed = tombstonesIn(delete.key(), delete.state());
         for (Attempt other : attempts.of(delete.key())) {
-            if (seen.contains(other.dot()) && !before.known().contains(other.dot())) {
+            boolean mustLearn = !lackedAnswers && inQuorumSince.getOrDefault(other.write(), Long.MAX_VALUE) < begun;
+            if (!mustLearn && seen.contains(other.dot()) && !before.known().contains(other.dot())) {
                 valuesIn(delete.key(), other.state(), Set.of(FieldRole.FIELD, FieldRole.REMOVED, FieldRole.REPLACED))
                         .stream()
                         .filter(value -> !renewed.contains(value))
