@@ -145,8 +145,8 @@ paths:
         store's `maxValueBytes`, whichever is less.
 
         The response is `204`; `200` and `300` need `Prefer: return=representation`. Its `ETag` is that of the whole
-        object. If another write has followed the patch, as before a retry, or is concurrent with it, no condition
-        matches the tag.
+        object. If another write has followed the patch, as before a retry, or a whole object leaves fields of other
+        writes, no condition matches the tag.
       parameters:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/ContextOfPatch'

@@ -109,6 +109,10 @@ record Key(List<Version> versions, int writes) {
         return without(version -> version.write() != writes).everything();
     }
 
+    boolean hasFieldsOfEarlierWrites() {
+        return all(Field.class).anyMatch(field -> field.write() != writes);
+    }
+
     /** Returns whether a put or a whole object with this context would be one sibling too many. */
     boolean isTooCrowdedFor(Set<Version> context) {
         int left = without(context).siblings();

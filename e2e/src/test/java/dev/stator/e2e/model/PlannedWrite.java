@@ -75,7 +75,10 @@ final class PlannedWrite {
         }
         story.expect("The status", answer.status(), 204);
         story.update(key, after);
-        story.keep(key, new Kept(kind() + " " + story.steps(), false, answer, change.acknowledged(after), after));
+        boolean isEtagOfKey = !(change instanceof Change.WholeObject && after.hasFieldsOfEarlierWrites());
+        story.keep(
+                key,
+                new Kept(kind() + " " + story.steps(), false, answer, change.acknowledged(after), after, isEtagOfKey));
         story.expect(
                 "Stator-Siblings",
                 answer.siblings(),
@@ -148,7 +151,7 @@ final class PlannedWrite {
                         kept.key().values().size() == 1 && before.values().size() <= 1)
                 .filter(kept -> isUnchangedSince(kept) || !textsOf(kept.key()).equals(textsOf(before)));
         usable.ifPresent(kept -> add("ifMatch", kept.answer().etag(), "the ETag of " + kept.source()));
-        return usable.map(this::isUnchangedSince).orElse(true);
+        return usable.map(kept -> kept.isEtagOfKey() && isUnchangedSince(kept)).orElse(true);
     }
 
     private boolean isUnchangedSince(Kept kept) {

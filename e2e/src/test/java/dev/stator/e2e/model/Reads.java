@@ -115,7 +115,7 @@ final class Reads {
     private static Story.Kept keep(Story story, String key, Answer answer) {
         Key model = story.model(key);
         Story.Kept kept =
-                new Story.Kept("the get after step " + story.steps(), true, answer, model.everything(), model);
+                new Story.Kept("the get after step " + story.steps(), true, answer, model.everything(), model, true);
         story.keep(key, kept);
         return kept;
     }

@@ -34,8 +34,10 @@ final class Story {
      * @param source the request that it answers, for the transcript
      * @param covered what the model says that its context covers
      * @param key the model at that time
+     * @param isEtagOfKey false if the ETag matches nothing, since the user has not seen all of the key
      */
-    record Kept(String source, boolean isOfGet, Answer answer, Set<Key.Version> covered, Key key) {}
+    record Kept(
+            String source, boolean isOfGet, Answer answer, Set<Key.Version> covered, Key key, boolean isEtagOfKey) {}
 
     record Export(Path file, Snapshot snapshot) {}
 

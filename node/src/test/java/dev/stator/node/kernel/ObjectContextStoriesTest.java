@@ -129,6 +129,21 @@ class ObjectContextStoriesTest extends PatchStories {
         assertThat(tag).isNotEqualTo(EntityTag.identityOf(a.got().values()));
     }
 
+    @Test
+    void wholeObjectReturnsItsEntityTagBesideADeleteButNotAfterAPatch() {
+        a.written(patch("{'tea':1}"));
+        a.written(delete("checkout"));
+        ClientWrite whole = wholeObject("{'tea':2,'jam':1}", CausalContext.EMPTY);
+
+        WriteIdentity first = c.written(whole).identity();
+        WriteIdentity shown = EntityTag.identityOf(a.got().values());
+        b.written(patch("{'jam':null}"));
+        WriteIdentity retried = c.written(whole).identity();
+
+        assertThat(first).isEqualTo(shown);
+        assertThat(retried).isNotEqualTo(EntityTag.identityOf(a.got().values()));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void objectThatIsWrittenWholeKeepsTheFieldTombstonesOfOneWrite(boolean withContext) {

@@ -44,7 +44,7 @@ final class PatchMutants {
             breaking("rule 38: a retry returns no later ETag", "patch returns the current ETag")
                     .among("PATCHES")
                     .foundBy(16)
-                    .in("coordinator/DecidedWrite", "values.size() == 1 && isLastWrite()", "values.size() == 1"),
+                    .in("coordinator/DecidedWrite", "values.size() == 1 && isKnownToClient(now)", "values.size() == 1"),
             breaking("rule 41: a slow first owner is awaited", "patch passes a slow owner over")
                     .among("in turn")
                     .foundBy(73)
