@@ -190,7 +190,6 @@ final class ForwardOperation {
     private void replied(Step.Send step, Reply reply) {
         boolean wantsMoreTime = reply instanceof Reply.NotMe notMe
                 && notMe.reason() == Reply.Reason.LATE
-                && !step.isSecond()
                 && !step.isLast()
                 && !decision.hasBeenSilent();
         if (wantsMoreTime && !hasGivenLongTurn) {

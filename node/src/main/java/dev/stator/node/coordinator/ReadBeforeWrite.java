@@ -80,7 +80,7 @@ final class ReadBeforeWrite implements WritePhase {
             next.awaitRoom();
             return;
         }
-        if (scope.write().isNestedPatch()) {
+        if (scope.isNestedPatch()) {
             scope.route().previousInTurn().ifPresent(asked::await);
         }
         boolean needsHints = plan.readsFirst() && context.isBehind(scope.route(), scope.key());

@@ -95,7 +95,7 @@ final class ReplicaWrites implements WritePhase {
         Records records = scope.records();
         here = records;
         records.write(key, record, progress(toSend));
-        if (decided.write().isNestedPatch()) {
+        if (scope.isNestedPatch()) {
             records.delayReads(key);
         }
     }

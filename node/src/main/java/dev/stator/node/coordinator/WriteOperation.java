@@ -48,6 +48,7 @@ final class WriteOperation implements WritePhase.Next {
         this.scope = new WriteScope(
                 context,
                 write,
+                write.isNestedPatch(),
                 attempt,
                 new RequesterCheck(requester, context.telemetry),
                 new WriteMemory(context.siblings, write),

@@ -4,10 +4,15 @@ import dev.stator.node.message.ClientWrite;
 import dev.stator.node.record.Records;
 import dev.stator.ring.Key;
 
-/** What all phases of a {@link WriteOperation} work with. A newer ring gives the operation a new scope. */
+/**
+ * What all phases of a {@link WriteOperation} work with. A newer ring gives the operation a new scope.
+ *
+ * @param isNestedPatch {@link ClientWrite#isNestedPatch}, which parses the patch each time
+ */
 record WriteScope(
         OperationContext context,
         ClientWrite write,
+        boolean isNestedPatch,
         Attempt attempt,
         RequesterCheck presence,
         WriteMemory memory,
@@ -31,12 +36,12 @@ record WriteScope(
     }
 
     WriteScope underPresentRing() {
-        return new WriteScope(context, write, attempt, presence, memory, context.route(key()));
+        return new WriteScope(context, write, isNestedPatch, attempt, presence, memory, context.route(key()));
     }
 
     /** Is this a nested patch that an earlier owner applies (PROTOCOL rule 41)? */
     boolean isOutOfTurn() {
-        if (attempt.isLast() || attempt.askFirst() || !write.isNestedPatch() || !isOwner()) {
+        if (attempt.isLast() || attempt.askFirst() || !isNestedPatch || !isOwner()) {
             return false;
         }
         Route now = context.route(key());
