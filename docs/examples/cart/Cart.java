@@ -15,7 +15,7 @@ public class Cart {
         }
         Key key = Key.of(words[0]);
         Address node = Address.parse(System.getenv("STORE_URL"));
-        String authority = Files.readString(Path.of(System.getenv("STORE_CA")));
+        Path authority = Path.of(System.getenv("STORE_CA"));
         try (StatorClient client = StatorClient.open(ClientConfig.of(List.of(node), authority))) {
             if (words.length == 3) {
                 Integer quantity = words[1].equals("add") ? 1 : null;

@@ -1,5 +1,6 @@
 package dev.stator.client;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.function.Supplier;
  *
  * @param endpoints nodes, or the store's Service. The client fetches the ring from them, and uses them where no member
  *     answers
- * @param caPem certificate authority of the store, in PEM; without it, those of the JVM and of the system are trusted
+ * @param caPem certificate authority of the store, in PEM. Without it and without a file, those of the JVM and of the
+ *     system are trusted
  * @param timeout time for one operation with all its attempts, at most 10 s. A longer timeout survives longer faults, a
  *     shorter one reports them sooner
  * @param connectionsPerNode the most connections, and so the most pending requests, to one node; further requests wait
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  *     single request that does not pay: any node serves every key
  * @param credentials for a gateway in front of the store
  * @param patience how long operations go on after their timeout; not at all by default
+ * @param caFile a file that takes the place of {@code caPem}; see {@link #withCaFile}
  */
 public record ClientConfig(
         List<Address> endpoints,
@@ -26,7 +29,8 @@ public record ClientConfig(
         int connectionsPerNode,
         boolean isRingAware,
         Credentials credentials,
-        Patience patience) {
+        Patience patience,
+        Optional<Path> caFile) {
     public static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
     public ClientConfig {
@@ -40,6 +44,18 @@ public record ClientConfig(
         if (connectionsPerNode < 1) {
             throw new IllegalArgumentException("connectionsPerNode must be positive: " + connectionsPerNode);
         }
+    }
+
+    /** Settings without a CA file. */
+    public ClientConfig(
+            List<Address> endpoints,
+            Optional<String> caPem,
+            Duration timeout,
+            int connectionsPerNode,
+            boolean isRingAware,
+            Credentials credentials,
+            Patience patience) {
+        this(endpoints, caPem, timeout, connectionsPerNode, isRingAware, credentials, patience, Optional.empty());
     }
 
     /** Settings without patience. */
@@ -68,6 +84,11 @@ public record ClientConfig(
         return new ClientConfig(endpoints, Optional.of(caPem), Duration.ofSeconds(5), 64, true);
     }
 
+    /** Returns the default settings with a CA file that the client follows. See {@link #withCaFile}. */
+    public static ClientConfig of(List<Address> endpoints, Path caFile) {
+        return of(endpoints, "").withCaFile(caFile);
+    }
+
     /** Returns settings with which all requests go to a gateway, whose authority the system or the JVM trusts. */
     public static ClientConfig ofGateway(Address gateway) {
         return new ClientConfig(List.of(gateway), Optional.empty(), Duration.ofSeconds(5), 64, false);
@@ -77,6 +98,23 @@ public record ClientConfig(
     public ClientConfig withCa(String pem) {
         return new ClientConfig(
                 endpoints, Optional.of(pem), timeout, connectionsPerNode, isRingAware, credentials, patience);
+    }
+
+    /**
+     * Returns settings that trust only the authorities in this PEM file, as it is when a connection is opened. While
+     * the file is missing, empty or cut off, its last good content counts. If it has none at the start, {@link
+     * StatorClient#open} throws an {@link UnreadableCaException}.
+     */
+    public ClientConfig withCaFile(Path file) {
+        return new ClientConfig(
+                endpoints,
+                Optional.empty(),
+                timeout,
+                connectionsPerNode,
+                isRingAware,
+                credentials,
+                patience,
+                Optional.of(file));
     }
 
     /**
@@ -106,24 +144,26 @@ public record ClientConfig(
     }
 
     private ClientConfig with(Credentials more) {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, more, patience);
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, more, patience, caFile);
     }
 
     public ClientConfig withTimeout(Duration newTimeout) {
-        return new ClientConfig(endpoints, caPem, newTimeout, connectionsPerNode, isRingAware, credentials, patience);
+        return new ClientConfig(
+                endpoints, caPem, newTimeout, connectionsPerNode, isRingAware, credentials, patience, caFile);
     }
 
     /** Returns settings for a job that rather waits for the store than fails. */
     public ClientConfig withPatience(Patience newPatience) {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, isRingAware, credentials, newPatience);
+        return new ClientConfig(
+                endpoints, caPem, timeout, connectionsPerNode, isRingAware, credentials, newPatience, caFile);
     }
 
     public ClientConfig withConnectionsPerNode(int connections) {
-        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware, credentials, patience);
+        return new ClientConfig(endpoints, caPem, timeout, connections, isRingAware, credentials, patience, caFile);
     }
 
     /** Returns settings with which all requests go to the endpoints. */
     public ClientConfig withoutRing() {
-        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, credentials, patience);
+        return new ClientConfig(endpoints, caPem, timeout, connectionsPerNode, false, credentials, patience, caFile);
     }
 }

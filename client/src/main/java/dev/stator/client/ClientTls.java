@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,7 +25,10 @@ import javax.net.ssl.X509TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the TLS context of a client: the authorities that it trusts, and the certificate that it shows. */
+/**
+ * Keeps the TLS context of a client: the authorities that it trusts, and the certificate that it shows. Authorities
+ * from a file follow that file, so that a client outlasts the rotation of a CA. Open connections are not checked again.
+ */
 final class ClientTls {
     private static final Logger log = LoggerFactory.getLogger(ClientTls.class);
 
@@ -35,12 +39,92 @@ final class ClientTls {
             "/etc/ssl/ca-bundle.pem",
             "/etc/ssl/cert.pem");
 
-    private ClientTls() {}
+    private static final Pattern END_LINE = Pattern.compile("-----END [^-]+-----");
+
+    private final ClientConfig config;
+    private final Optional<Path> file;
+    private volatile SslContext context;
+    private String trustedPem = "";
+    private boolean hasWarned;
 
     /** @throws IllegalArgumentException if the CA, the certificate or its key cannot be read */
-    static SslContext of(ClientConfig config) {
+    ClientTls(ClientConfig config) {
+        this.config = config;
+        this.file = trustsSystem() ? bundleOfSystem() : config.caFile();
+        try {
+            Optional<String> pem = file.map(ClientTls::read).or(config::caPem);
+            context = build(pem);
+            trustedPem = pem.orElse("");
+        } catch (UnreadableCaException e) {
+            if (!trustsSystem()) {
+                throw e;
+            }
+            log.warn("only Java's default CAs are trusted, since {}", e.getMessage());
+            hasWarned = true;
+            context = build(Optional.empty());
+        }
+    }
+
+    /** Returns the context for a new connection. It does not block. */
+    SslContext context() {
+        return context;
+    }
+
+    /**
+     * Reads the CA file again, and so must not run on the event loop. It compares the content, since a file may change
+     * and keep its size and time. A new context has no sessions to resume, so a removed CA admits no new connection.
+     */
+    synchronized void followFile() {
+        if (file.isEmpty() || Files.exists(file.get()) && !Files.isRegularFile(file.get())) {
+            return; // a pipe is read once
+        }
+        try {
+            String pem = read(file.get());
+            if (!pem.equals(trustedPem)) {
+                // Netty would skip a last certificate that is cut off, and trust only the others.
+                if (!END_LINE.matcher(pem).find(Math.max(0, pem.lastIndexOf("-----BEGIN")))) {
+                    throw new IllegalArgumentException("the CA file " + file.get() + " is empty or cut off");
+                }
+                context = build(Optional.of(pem));
+                trustedPem = pem;
+            }
+            hasWarned = false;
+        } catch (IllegalArgumentException e) {
+            if (!hasWarned) {
+                log.warn("the client keeps the CAs that it has, since {}", e.getMessage());
+            }
+            hasWarned = true;
+        }
+    }
+
+    private boolean trustsSystem() {
+        return config.caFile().isEmpty() && config.caPem().isEmpty();
+    }
+
+    /** Many Java runtimes have a list of their own, without the authorities that a company adds to its machines. */
+    private static Optional<Path> bundleOfSystem() {
+        return Optional.ofNullable(System.getenv("SSL_CERT_FILE"))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of)
+                .or(() ->
+                        BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst())
+                .filter(bundle -> System.getProperty("javax.net.ssl.trustStore") == null);
+    }
+
+    /** Windows PowerShell writes UTF-16, with a byte-order mark. */
+    private static String read(Path file) {
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            boolean isMarked = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+            return new String(bytes, isMarked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UnreadableCaException("the CA file " + file + " cannot be read: " + e, e);
+        }
+    }
+
+    private SslContext build(Optional<String> pem) {
         SslContextBuilder builder = SslContextBuilder.forClient().protocols("TLSv1.3", "TLSv1.2");
-        config.caPem().ifPresentOrElse(pem -> trust(builder, pem), () -> trustSystem(builder));
+        pem.ifPresent(authorities -> trust(builder, authorities));
         config.credentials().certificate().ifPresent(certificate -> show(builder, certificate));
         try {
             return builder.build();
@@ -49,32 +133,20 @@ final class ClientTls {
         }
     }
 
-    private static void trust(SslContextBuilder builder, String pem) {
+    private void trust(SslContextBuilder builder, String pem) {
         try {
-            builder.trustManager(stream(pem));
-        } catch (IllegalArgumentException e) {
-            throw new UnreadableCaException(e);
-        }
-    }
-
-    /** Many Java runtimes have a list of their own, without the authorities that a company adds to its machines. */
-    private static void trustSystem(SslContextBuilder builder) {
-        Optional<Path> bundle = Optional.ofNullable(System.getenv("SSL_CERT_FILE"))
-                .filter(name -> !name.isEmpty())
-                .map(Path::of)
-                .or(() ->
-                        BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst());
-        if (bundle.isEmpty() || System.getProperty("javax.net.ssl.trustStore") != null) {
-            return;
-        }
-        try (InputStream file = Files.newInputStream(bundle.get())) {
-            Set<X509Certificate> all = authoritiesOfJava();
-            CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(file.readAllBytes()))
-                    .forEach(certificate -> all.add((X509Certificate) certificate));
-            builder.trustManager(all);
-        } catch (IOException | GeneralSecurityException e) {
-            log.warn("only Java's default CAs are trusted, since {} cannot be read: {}", bundle.get(), e.toString());
+            if (trustsSystem()) {
+                Set<X509Certificate> all = authoritiesOfJava();
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificates(stream(pem))
+                        .forEach(certificate -> all.add((X509Certificate) certificate));
+                builder.trustManager(all);
+            } else {
+                builder.trustManager(stream(pem));
+            }
+        } catch (IllegalArgumentException | GeneralSecurityException e) {
+            String name = file.map(path -> "the CA file " + path).orElse("the CA");
+            throw new UnreadableCaException(name + " is not a PEM certificate: " + e.getMessage(), e);
         }
     }
 

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.Future;
@@ -50,7 +49,7 @@ final class ConnectionAttempt {
     private static final int CHUNK_BYTES_MAX = 8192;
 
     /** How connections are made, the same for all nodes. */
-    record ConnectionSetup(EventLoop loop, Bootstrap bootstrap, HostNames names, SslContext tls, ClientClock clock) {}
+    record ConnectionSetup(EventLoop loop, Bootstrap bootstrap, HostNames names, ClientTls tls, ClientClock clock) {}
 
     /** Receives the result. One of the methods is called, once. */
     interface Listener {
@@ -138,7 +137,7 @@ final class ConnectionAttempt {
 
     /** Netty 4.1 compares no host names unless it is told to. */
     private SslHandler handshake(Channel fresh) {
-        SslHandler handshake = setup.tls().newHandler(fresh.alloc(), node.host(), node.port());
+        SslHandler handshake = setup.tls().context().newHandler(fresh.alloc(), node.host(), node.port());
         handshake.setHandshakeTimeoutMillis(setup.clock().forNetty(HANDSHAKE_MILLIS_MAX));
         SSLParameters parameters = handshake.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

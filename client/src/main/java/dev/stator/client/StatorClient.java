@@ -12,7 +12,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -76,14 +75,19 @@ public final class StatorClient implements AutoCloseable {
 
     /** @param mayBlock whether callbacks get threads of their own */
     StatorClient(ClientConfig config, HostNames.Lookup lookup, ClientClock clock, long seed, boolean mayBlock) {
-        SslContext tls = ClientTls.of(config);
+        ClientTls tls = new ClientTls(config);
         this.writeIdPrefix = HexFormat.of().toHexDigits(new SplittableRandom(~seed).nextLong()) + "-";
         this.clock = clock;
         this.group = group();
         this.loop = group.next();
         this.callbackThreads = new CallbackThreads(loop);
         this.callbacks = mayBlock ? callbackThreads : Runnable::run;
-        this.names = new HostNames(lookup, loop);
+        // A lookup precedes each connection and has a thread that may block, so the loop never reads the CA file.
+        HostNames.Lookup withCurrentCa = host -> {
+            tls.followFile();
+            return lookup.find(host);
+        };
+        this.names = new HostNames(withCurrentCa, loop);
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)

@@ -9,7 +9,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,7 +48,7 @@ class ConnectionsTest {
                 first.eventLoop(),
                 new Bootstrap(),
                 new HostNames(host -> addresses("127.0.0.1"), Runnable::run),
-                SslContextBuilder.forClient().build(),
+                new ClientTls(ClientConfig.of(List.of(node), FakeNode.caPem())),
                 opened.clock());
         Nodes nodes = new Nodes(new Routing(List.of(node)), setup, 4);
         for (EmbeddedChannel channel : List.of(first, second)) {

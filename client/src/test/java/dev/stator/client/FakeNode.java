@@ -130,7 +130,16 @@ final class FakeNode implements AutoCloseable {
     }
 
     static String caPem() {
-        try (InputStream pem = resource("fake-node.pem")) {
+        return pem("fake-node.pem");
+    }
+
+    /** Returns a CA that has signed the certificate of no node. */
+    static String otherCaPem() {
+        return pem("other-ca.pem");
+    }
+
+    private static String pem(String name) {
+        try (InputStream pem = resource(name)) {
             return new String(pem.readAllBytes(), StandardCharsets.US_ASCII);
         } catch (IOException e) {
             throw new IllegalStateException(e);

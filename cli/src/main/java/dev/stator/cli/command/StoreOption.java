@@ -11,6 +11,7 @@ import dev.stator.client.Patience;
 import dev.stator.client.StatorClient;
 import dev.stator.client.UnreadableCaException;
 import dev.stator.ring.text.Durations;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +158,8 @@ public final class StoreOption {
             throws Failure {
         Optional<String> trusted =
                 authority.isPresent() ? Optional.of(TextFile.read(authority.get())) : Optional.empty();
-        return new ClientConfig(addresses, trusted, timeout, 64, true);
+        ClientConfig config = new ClientConfig(addresses, trusted, timeout, 64, true);
+        return authority.filter(Files::isRegularFile).map(config::withCaFile).orElse(config); // a pipe is read once
     }
 
     private Duration duration() throws UsageException {
