@@ -1,14 +1,12 @@
 'use strict';
 
 const { randomInt, randomUUID } = require('node:crypto');
-const https = require('node:https');
-const { text } = require('node:stream/consumers');
 const { setTimeout: sleep } = require('node:timers/promises');
-const { createSecureContext } = require('node:tls');
+const { Pool } = require('./pool.js');
+const { trustOf } = require('./trust.js');
 
 const ATTEMPTS_MAX = 16;
 const NODE_TIMEOUT_MILLIS_MAX = 10_000;
-const AVOID_FAILED_MILLIS = 5_000;
 const PROBLEMS = 'https://stator.dev/problems/';
 const LAST_WRITE_WINS = 'sessions need a store with conflictResolution: Siblings, and this one has LastWriteWins';
 
@@ -16,38 +14,30 @@ const LAST_WRITE_WINS = 'sessions need a store with conflictResolution: Siblings
 class StatorError extends Error {
   name = 'StatorError';
 
-  constructor(message, { isRefusal = false, ...options } = {}) {
+  constructor(message, { isRefusal = false, problem, ...options } = {}) {
     super(`Stator: ${message}`, options);
     this.isRefusal = isRefusal;
+    this.problem = problem;
   }
 }
 
 /**
  * Sends requests to the endpoints in turn, and repeats them until a node gives a result. Only a node's response counts
  * (docs/GATEWAY.md). A deadline is a time of `performance.now()`.
+ *
+ * The store counts as down once a request has failed and none has had a result for half of the timeout. Until the next
+ * result, a request then tries each endpoint at most once, within a quarter of the timeout.
  */
 class Client {
-  #endpoints;
+  #pool;
   #headers;
   #timeout;
-  #pooled;
-  #unpooled;
+  #lastResult = -Infinity;
 
-  constructor({ endpoints, ca, headers, timeout }) {
-    const addresses = [endpoints ?? []].flat().flatMap((list) => String(list).split(/[\s,]+/)).filter(Boolean);
-    if (addresses.length === 0) {
-      throw new TypeError('Stator: endpoints must name a store, such as https://sessions:8443');
-    }
-    if (ca !== undefined && !String(ca).includes('-----BEGIN CERTIFICATE-----')) {
-      throw new TypeError("Stator: ca must be a certificate in PEM, such as readFileSync('ca.crt')");
-    }
-    this.#endpoints = addresses.map((address) => ({ url: urlOf(address), failed: -Infinity }));
-    this.#endpoints.push(...this.#endpoints.splice(0, randomInt(addresses.length)));
+  constructor({ endpoints, ca, caFile, headers, timeout }) {
+    this.#pool = new Pool(endpoints, trustOf({ ca, caFile }));
     this.#headers = headers;
     this.#timeout = timeout;
-    const secureContext = createSecureContext({ ca });
-    this.#pooled = new https.Agent({ secureContext, keepAlive: true });
-    this.#unpooled = new https.Agent({ secureContext });
   }
 
   /** Fails unless a node responds, and its store takes patches. */
@@ -61,12 +51,12 @@ class Client {
     return this.#send(keyRequest('GET', key, [200, 300, 404]), deadline);
   }
 
-  /** Sets fields, removes those that are null, and renews the others. */
-  patch(key, { fields, ttlSeconds, writeId }, deadline) {
+  /** Sets fields, removes those that are null, and renews the others unless the scope is `fields`. */
+  patch(key, { fields, ttlSeconds, scope = 'object', writeId }, deadline) {
     const headers = {
       'Content-Type': 'application/merge-patch+json',
       'Stator-Ttl': `${ttlSeconds}s`,
-      'Stator-Ttl-Scope': 'object',
+      'Stator-Ttl-Scope': scope,
       'Stator-Write-Id': writeId,
     };
     return this.#send({ ...keyRequest('PATCH', key, [204]), headers, body: JSON.stringify(fields) }, deadline);
@@ -81,66 +71,71 @@ class Client {
     return this.#send({ ...keyRequest('DELETE', key, [204]), headers }, deadline);
   }
 
+  /** Yields the pages of the keys with a prefix, as `{ key, json }`. Each page gets a new deadline. */
+  async *list(prefix, newDeadline) {
+    const isResult = ({ status, headers, body }) => status === 200 && headers['stator-page-bytes'] === `${body.length}`;
+    let after;
+    do {
+      const cursor = after === undefined ? '' : `&after=${encodeURIComponent(after)}`;
+      const path = `/v1/keys?prefix=${encodeURIComponent(prefix)}&values=true${cursor}`;
+      const { headers, body } = await this.#send({ method: 'GET', path, isResult }, newDeadline());
+      if (headers['stator-incomplete']) {
+        throw new StatorError(`the list of keys is incomplete; start or upgrade ${headers['stator-incomplete']}`);
+      }
+      const lines = String(body).split('\n').filter(Boolean).map((line) => JSON.parse(line));
+      after = lines.at(-1)?.after;
+      yield lines
+        .filter(({ key, versions }) => key && versions?.length === 1 && versions[0].fields)
+        .map(({ key, versions }) => ({ key, json: jsonOf(Buffer.from(versions[0].value, 'base64')) }));
+    } while (after !== undefined);
+  }
+
   async #send(request, deadline) {
-    let failure = 'earlier requests of the session have used up the time';
-    let agent = this.#pooled;
-    let cause;
-    for (let attempt = 1; attempt <= ATTEMPTS_MAX && performance.now() < deadline; attempt++) {
-      const endpoint = this.#nextEndpoint();
-      const share = this.#timeout / (attempt === 1 ? 4 : 2);
-      const millis = Math.ceil(Math.max(1, Math.min(share, deadline - performance.now(), NODE_TIMEOUT_MILLIS_MAX)));
-      const response = await this.#exchange(endpoint.url, request, agent, millis).catch((error) => ({ error }));
+    const begun = performance.now();
+    const end = () => (this.#pool.isDown ? Math.min(deadline, begun + this.#timeout / 4) : deadline);
+    let failure, cause;
+    for (let attempt = 1; attempt <= ATTEMPTS_MAX && performance.now() < end(); attempt++) {
+      // An attempt that left the queue with no time to spare would only cost a connection.
+      const turn = { deadline: deadline - this.#timeout / 10, isRetry: attempt > 1 };
+      const response = await this.#pool.run((endpoint) => this.#attempt(endpoint, request, attempt, end()), turn);
+      if (!response) {
+        failure ??= this.#pool.isDown ? ' at once, since the store is down' : ': no connection was free in time';
+        break;
+      }
       if (request.isResult(response)) return response;
 
-      cause = response.error;
-      failure = `${endpoint.url}: ${describe(response)}`;
+      const reason = `${response.url}: ${describe(response)}`;
       if (isRefusal(response)) {
-        throw new StatorError(`${request.method} was refused by ${failure}`, { isRefusal: true });
+        const problem = isProblem(response) ? response.json.type.slice(PROBLEMS.length) : undefined;
+        throw new StatorError(`${request.method} was refused by ${reason}`, { isRefusal: true, problem });
       }
-      endpoint.failed = performance.now();
-      // Behind one address, the other idle connections may lead to the same silent node.
-      agent = response.error ? this.#unpooled : this.#pooled;
-      if (attempt >= this.#endpoints.length) {
+      [failure, cause] = [`, last at ${reason}`, response.error];
+      if (attempt >= this.#pool.size) {
         const pause = 1000 * Number(response.headers?.['retry-after']) || randomInt(Math.min(10 << attempt, 500));
-        if (performance.now() + pause >= deadline) break;
+        if (this.#pool.isDown || performance.now() + pause >= deadline) break;
         await sleep(pause);
       }
     }
-    throw new StatorError(`${request.method} failed, last at ${failure}`, { cause });
+    if (performance.now() > this.#lastResult + this.#timeout / 2) this.#pool.isDown = true;
+    failure ??= ': earlier requests of the session have used up the time';
+    throw new StatorError(`${request.method} failed${failure}`, { cause });
   }
 
-  /** Endpoints that have failed lately come last, and among them the latest to fail. */
-  #nextEndpoint() {
-    const forgotten = performance.now() - AVOID_FAILED_MILLIS;
-    const rank = ({ failed }) => Math.max(failed, forgotten);
-    const next = this.#endpoints.reduce((best, other) => (rank(other) < rank(best) ? other : best));
-    this.#endpoints = [...this.#endpoints.filter((endpoint) => endpoint !== next), next];
-    return next;
-  }
-
-  /** The timeout closes the connection, which tells the node that the request is given up. */
-  async #exchange(url, { method, path, headers, body }, agent, millis) {
-    const signal = AbortSignal.timeout(millis);
-    const all = { ...this.#headers, ...headers, 'Stator-Timeout': `${millis}ms` };
-    try {
-      const response = await new Promise((resolve, reject) => {
-        https.request(url + path, { method, headers: all, agent, signal }, resolve).on('error', reject).end(body);
-      });
-      return { status: response.statusCode, headers: response.headers, json: jsonOf(await text(response)) };
-    } catch (error) {
-      throw signal.aborted ? new Error(`no response within ${millis} ms`) : error;
+  /** The attempt's share of the timeout begins here, after its wait for a connection. */
+  async #attempt(endpoint, request, attempt, deadline) {
+    const share = (divisor) => Math.min(this.#timeout / divisor, NODE_TIMEOUT_MILLIS_MAX);
+    const millis = Math.ceil(Math.max(1, Math.min(share(attempt === 1 ? 4 : 2), deadline - performance.now())));
+    const headers = { ...this.#headers, ...request.headers };
+    const outcome = await endpoint.exchange({ ...request, headers }, { millis, isShortened: millis < share(5) });
+    const response = { ...outcome, url: endpoint.url, json: outcome.body && jsonOf(outcome.body) };
+    if (request.isResult(response) || isRefusal(response)) {
+      this.#lastResult = performance.now();
+      this.#pool.isDown = false;
+    } else if (!response.error) {
+      endpoint.failed = performance.now();
     }
+    return response;
   }
-}
-
-function urlOf(address) {
-  const full = address.includes('://') ? address : `https://${address}`;
-  const url = URL.canParse(full) ? new URL(full) : undefined;
-  if (url?.protocol !== 'https:' || url.username || url.password || url.search || url.hash) {
-    throw new TypeError('Stator: an endpoint must have the form https://HOST:PORT, with a path at most');
-  }
-  const port = url.port || (/^[^/]*\/\/[^/]*:443(\/|$)/.test(full) ? 443 : 8443); // URL drops the port 443
-  return `https://${url.hostname}:${port}${url.pathname.replace(/(\/v1)?\/*$/, '')}`;
 }
 
 function keyRequest(method, key, statuses) {
@@ -170,7 +165,7 @@ function isRefusal(response) {
 
 function describe(response) {
   const { error, status, json } = response;
-  if (error?.code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE') return `${error.message}: set ca to the store's ca.crt`;
+  if (error?.code === 'UNABLE_TO_VERIFY_LEAF_SIGNATURE') return `${error.message}: set caFile to the store's ca.crt`;
   if (error) return error.message || error.code;
   if (!isProblem(response)) return `something other than a node answered, with ${status}`;
   return json.type === `${PROBLEMS}last-write-wins` ? LAST_WRITE_WINS : `${status} ${json.detail}`;
