@@ -6,9 +6,12 @@
 // accessed        when a request last renewed the session
 // maxIdle         for how long the session may be unused
 // cookie          the settings of the cookie, as JSON in a string
+// indexed         the key and name of the session's entry in the index of users, as JSON in a string
 // attribute:NAME  an attribute, as JSON in a string, since a patch would merge nested objects
 //
 // All times are milliseconds.
+
+const { createHash } = require('node:crypto');
 
 const ATTRIBUTE = 'attribute:';
 const TTL_SECONDS_MAX = 3650 * 86_400;
@@ -16,9 +19,19 @@ const TTL_SECONDS_MAX = 3650 * 86_400;
 /** An unchanged session is not renewed for so long, and lasts that much longer to make up for it. */
 const slack = (maxIdle) => maxIdle / 30;
 
+const ttlSecondsOf = (maxIdle) => Math.min(Math.ceil((maxIdle + slack(maxIdle)) / 1000), TTL_SECONDS_MAX);
+
+/** A hash keeps session IDs and users out of lists of keys, backups and the logs of proxies. */
+const hashOf = (text) => createHash('sha256').update(text).digest('hex');
+
+/** Tells whether an object holds a session, which may have been idle for too long. A slow request could renew that. */
+function wasSession({ created, cookie }) {
+  return created !== undefined && cookie !== undefined;
+}
+
 /** A renewal never shortens a TTL, so the object may outlast its session. */
-function isSession({ created, accessed, maxIdle, cookie }, now) {
-  return created !== undefined && cookie !== undefined && now < accessed + maxIdle + slack(maxIdle);
+function isSession(fields, now) {
+  return wasSession(fields) && now < fields.accessed + fields.maxIdle + slack(fields.maxIdle);
 }
 
 function sessionOf(fields) {
@@ -46,10 +59,10 @@ function attributeFields(session) {
 }
 
 /**
- * Returns the patch that turns the fields that a request knows into those that it wants, or undefined if none is due.
- * Without `attributes`, the patch leaves them as they are.
+ * Returns the fields that turn those that a request knows into those that it wants, with null for each to remove.
+ * Without `attributes`, the attributes stay as they are.
  */
-function patchOf(known, { cookie, maxIdle, attributes }, now) {
+function changesOf(known, { cookie, maxIdle, attributes }, now) {
   const fields = {};
   if (known.created === undefined) fields.created = now;
   if (known.cookie !== cookie) fields.cookie = cookie;
@@ -58,13 +71,20 @@ function patchOf(known, { cookie, maxIdle, attributes }, now) {
   for (const name of Object.keys(attributes ? { ...known, ...attributes } : {})) {
     if (name.startsWith(ATTRIBUTE) && attributes[name] !== known[name]) fields[name] = attributes[name] ?? null;
   }
-  if (Object.keys(fields).length === 0 && now < known.accessed + slack(maxIdle)) return undefined;
-  const ttlSeconds = Math.min(Math.ceil((maxIdle + slack(maxIdle)) / 1000), TTL_SECONDS_MAX);
-  return { fields: { ...fields, accessed: now }, ttlSeconds };
+  return fields;
 }
 
-function patched(known, { fields }) {
+/** Returns the patch that makes these changes and renews the session, or undefined if none is due. */
+function patchOf(known, changes, maxIdle, now) {
+  if (Object.keys(changes).length === 0 && now < known.accessed + slack(maxIdle)) return undefined;
+  return { fields: { ...changes, accessed: now }, ttlSeconds: ttlSecondsOf(maxIdle) };
+}
+
+function patched(known, fields) {
   return Object.fromEntries(Object.entries({ ...known, ...fields }).filter(([, value]) => value !== null));
 }
 
-module.exports = { attributeFields, cookieFields, isSession, patched, patchOf, sessionOf };
+module.exports = {
+  attributeFields, changesOf, cookieFields, hashOf, isSession, patched, patchOf, sessionOf, ttlSecondsOf,
+  wasSession, TTL_SECONDS_MAX,
+};

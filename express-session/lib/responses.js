@@ -1,0 +1,75 @@
+'use strict';
+
+/** By socket: `{ count, uncork }` while responses hold it back. */
+const holds = new WeakMap();
+
+/**
+ * Holds back the headers and the end of a response until the writes of its session are over.
+ *
+ * express-session sends all but the last byte while it saves, and a browser follows a redirect as soon as it has the
+ * headers. So the next request could reach another instance before the save reaches the store. The bytes wait in the
+ * socket, and the application sees the response as sent. The middle of a streamed body never waits.
+ *
+ * `writes()` returns the promises of the writes in progress, which never reject. `beforeStreaming()` may begin one when
+ * the headers are written before the end, since express-session saves only at the end.
+ */
+function awaitWrites(response, { writes, beforeStreaming }) {
+  const { writeHead, end } = response;
+  let isEnding = false;
+
+  function held(send) {
+    const release = hold(response);
+    try {
+      return send();
+    } finally {
+      const pending = writes();
+      if (pending.length === 0) release();
+      else Promise.all(pending).then(release);
+    }
+  }
+
+  response.writeHead = function (...values) {
+    if (isEnding) return writeHead.apply(this, values);
+    return held(() => {
+      const result = writeHead.apply(this, values);
+      beforeStreaming();
+      return result;
+    });
+  };
+  response.end = function (...values) {
+    isEnding = true;
+    return held(() => end.apply(this, values));
+  };
+}
+
+/** Returns the HTTP/1 response to a request, if it has one. Express sets `res`, and Connect and Node.js do not. */
+function responseOf(request) {
+  const response = request.res ?? request.socket?._httpMessage;
+  return request.httpVersionMajor === 1 && response?.req === request ? response : undefined;
+}
+
+/** Corks the socket of a response, which a pipelined one gets only later. Returns the function that undoes this. */
+function hold(response) {
+  let release = () => response.off('socket', onSocket);
+  const onSocket = (socket) => (release = cork(socket));
+  if (response.socket) onSocket(response.socket);
+  else response.once('socket', onSocket);
+  return () => release();
+}
+
+/** Node.js uncorks a socket fully at the end of a response, so `uncork` does nothing until the last hold is over. */
+function cork(socket) {
+  const state = holds.get(socket) ?? { count: 0, uncork: socket.uncork };
+  holds.set(socket, state);
+  state.count++;
+  socket.cork?.();
+  socket.uncork = () => {};
+  return () => {
+    if (--state.count > 0) return;
+    holds.delete(socket);
+    socket.uncork = state.uncork;
+    for (let corks = socket.writableCorked ?? 1; corks > 0; corks--) socket.uncork?.();
+  };
+}
+
+module.exports = { awaitWrites, responseOf };
