@@ -15,6 +15,8 @@
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot-4.version>4.0.10</spring-boot-4.version>
     <spring-session.version>3.5.7</spring-session.version>
+    <!-- The actuator binds the parameters of an endpoint by their names. -->
+    <maven.compiler.parameters>true</maven.compiler.parameters>
   </properties>
   <dependencies>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-client</artifactId></dependency>

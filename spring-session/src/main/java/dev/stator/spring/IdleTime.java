@@ -19,8 +19,13 @@ record IdleTime(Duration max) {
         return !now.isBefore(recorded.plus(slack()));
     }
 
+    /** Tells whether the time has passed since the last request, which may be later than the recorded one. */
     boolean isOver(Instant recorded, Instant now) {
-        return max.isZero() || !now.isBefore(recorded.plus(bounded()).plus(slack()));
+        return hasPassed(recorded.plus(slack()), now);
+    }
+
+    boolean hasPassed(Instant accessed, Instant now) {
+        return max.isZero() || !now.isBefore(accessed.plus(bounded()));
     }
 
     /** Returns a TTL that outlasts the session, and is at least the shortest TTL of one second. */

@@ -4,6 +4,7 @@ import jakarta.servlet.DispatcherType;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.Locale;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -18,8 +19,9 @@ import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.util.StringUtils;
 
 /**
- * Registers the filter of Spring Session and applies the settings of the cookie, where Spring Boot does not.
- * Spring Boot 4 has moved that into spring-boot-session, which as a dependency would break Spring Boot 3.
+ * Registers the filter of Spring Session, applies the settings of the cookie and adds the actuator's endpoint, where
+ * Spring Boot does not. Spring Boot 4 has moved that into spring-boot-session, which as a dependency would break Spring
+ * Boot 3.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingClass({SessionFilterConfiguration.OF_BOOT_3, SessionFilterConfiguration.OF_BOOT_4})
@@ -36,7 +38,7 @@ final class SessionFilterConfiguration {
 
     @Bean
     DelegatingFilterProxyRegistrationBean sessionRepositoryFilterRegistration() {
-        var registration = new DelegatingFilterProxyRegistrationBean("springSessionRepositoryFilter");
+        var registration = new DelegatingFilterProxyRegistrationBean(RequestSessionsFilter.BEAN);
         registration.setDispatcherTypes(EnumSet.of(DispatcherType.ASYNC, DispatcherType.ERROR, DispatcherType.REQUEST));
         registration.setOrder(SessionRepositoryFilter.DEFAULT_ORDER);
         return registration;
@@ -61,5 +63,11 @@ final class SessionFilterConfiguration {
                 .ifBound(age -> cookie.setCookieMaxAge((int) age.toSeconds()));
         cookie.setRememberMeRequestAttribute(REMEMBER_ME);
         return cookie;
+    }
+
+    @Bean
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
+    SessionsEndpoint statorSessionsEndpoint(StatorSessionRepository repository) {
+        return new SessionsEndpoint(repository);
     }
 }

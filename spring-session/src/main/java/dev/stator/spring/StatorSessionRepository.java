@@ -1,5 +1,6 @@
 package dev.stator.spring;
 
+import static dev.stator.spring.SessionKeys.nameOf;
 import static dev.stator.spring.StatorSession.ACCESSED;
 import static dev.stator.spring.StatorSession.CREATED;
 import static dev.stator.spring.StatorSession.MAX_IDLE;
@@ -9,20 +10,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.convert.ConversionException;
-import org.springframework.core.convert.ConversionService;
-import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.session.Session;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
+import org.springframework.session.events.SessionCreatedEvent;
+import org.springframework.session.events.SessionDeletedEvent;
+import org.springframework.session.events.SessionDestroyedEvent;
+import org.springframework.session.events.SessionExpiredEvent;
 
 /**
  * Keeps each session as an object with the fields {@code created}, {@code accessed} and {@code maxIdle}, and one field
@@ -31,71 +31,64 @@ import org.springframework.session.SessionRepository;
  * <p><b>{@code created} is written once, and an object without it is no session.</b> Every later save patches only what
  * its request has changed. So a save that races with a logout leaves fields that expire unseen, and requests that set
  * different attributes keep them all. Each method throws a {@link SessionStoreException} if the store fails.
+ *
+ * <p>The repository publishes an event for each session that it creates or deletes, and none for those of other
+ * instances. The store tells nobody when a session expires.
  */
-public final class StatorSessionRepository implements SessionRepository<StatorSession> {
-    private static final Logger LOG = LoggerFactory.getLogger(StatorSessionRepository.class);
-    private static final TypeDescriptor OBJECT = TypeDescriptor.valueOf(Object.class);
-    private static final TypeDescriptor BYTES = TypeDescriptor.valueOf(byte[].class);
+public sealed class StatorSessionRepository implements SessionRepository<StatorSession>
+        permits IndexedStatorSessionRepository {
+    record Settings(
+            Duration maxIdle,
+            AttributeCodec codec,
+            SessionIdGenerator ids,
+            ApplicationEventPublisher events,
+            InstantSource clock) {}
 
     private final SessionObjects objects;
-    private final Duration maxIdle;
-    private final ConversionService serializer;
-    private final SessionIdGenerator ids;
-    private final InstantSource clock;
+    private final Settings settings;
 
     /** The stored ID of each session that a request has given a new ID. An entry goes when its request is over. */
     private final Map<String, String> formerIds = Collections.synchronizedMap(new WeakHashMap<>());
 
-    StatorSessionRepository(
-            SessionObjects objects,
-            Duration maxIdle,
-            ConversionService serializer,
-            SessionIdGenerator ids,
-            InstantSource clock) {
+    StatorSessionRepository(SessionObjects objects, Settings settings) {
         this.objects = objects;
-        this.maxIdle = maxIdle;
-        this.serializer = serializer;
-        this.ids = ids;
-        this.clock = clock;
+        this.settings = settings;
     }
 
     @Override
     public StatorSession createSession() {
+        long now = now().toEpochMilli();
         ObjectNode fields = JsonNodeFactory.instance.objectNode();
-        fields.put(CREATED, clock.millis()).put(ACCESSED, clock.millis()).put(MAX_IDLE, maxIdle.toMillis());
-        return new StatorSession(this, ids.generate(), fields);
+        fields.put(CREATED, now)
+                .put(ACCESSED, now)
+                .put(MAX_IDLE, settings.maxIdle().toMillis());
+        return sessionOf(settings.ids().generate(), fields);
     }
 
     /** Deletes a session that has been idle for too long. No logout finds it, and so a late save could revive it. */
     @Override
     public @Nullable StatorSession findById(String id) {
-        ObjectNode fields = objects.read(id);
+        ObjectNode fields = objects.read(nameOf(id));
         if (!fields.has(CREATED)) {
             return null;
         }
-        StatorSession session = new StatorSession(this, id, fields);
+        StatorSession session = sessionOf(id, fields);
         if (!fields.has(ACCESSED) || session.isExpired()) {
-            objects.delete(id);
+            end(id, SessionExpiredEvent::new);
             return null;
         }
         session.storedId = id;
         return session;
     }
 
-    /** Records the time of the save as the access, so that a slow request does not set it back. */
+    /** Counts as an access only if the caller has set the time of one. A time that is too long ago ends the session. */
     @Override
     public void save(StatorSession session) {
         String storedId = session.storedId;
-        ObjectNode changes = session.changes();
-        boolean isDue = !changes.isEmpty() || session.idleTime().isRecordDue(session.recordedAccess(), now());
-        changes.put(ACCESSED, clock.millis());
-        if (storedId == null) {
-            create(session, session.fields().setAll(changes));
-        } else if (!storedId.equals(session.getId())) {
-            move(session, storedId, changes);
-        } else if (isDue) {
-            objects.patch(storedId, changes, session.idleTime().ttl());
-            session.saved(storedId, changes);
+        if (!session.hasUnsavedAccess() || !session.isExpired()) {
+            save(session, false);
+        } else if (storedId != null) {
+            end(storedId, SessionExpiredEvent::new);
         }
     }
 
@@ -103,38 +96,29 @@ public final class StatorSessionRepository implements SessionRepository<StatorSe
     public void deleteById(String id) {
         String formerId = formerIds.get(id);
         if (formerId != null) {
-            objects.delete(formerId);
+            end(formerId, SessionDeletedEvent::new);
         }
-        objects.delete(id);
+        end(id, SessionDeletedEvent::new);
     }
 
-    /** Takes another ID after a failed attempt, whose {@code created} could otherwise arrive after a logout. */
-    private void create(StatorSession session, ObjectNode fields) {
-        if (session.isCreationUnknown) {
-            session.changeSessionId();
-        }
-        session.isCreationUnknown = true;
-        objects.patch(session.getId(), fields, session.idleTime().ttl());
-        session.isCreationUnknown = false;
-        session.saved(session.getId(), fields);
+    /** Records the time of the save as the access, so that a slow request does not set it back. */
+    void saveForRequest(StatorSession session) {
+        save(session, true);
     }
 
-    /**
-     * Moves a session to its new ID, with what other requests have saved meanwhile. A session that has ended gets its
-     * former ID back, so that the response replaces no cookie that the browser has got since.
-     */
-    private void move(StatorSession session, String formerId, ObjectNode changes) {
-        ObjectNode fields = objects.read(formerId);
-        if (fields.has(CREATED)) {
-            create(session, fields.setAll(changes));
-            objects.delete(formerId);
-        } else {
-            session.saved(formerId, changes);
-        }
+    /** Tells whether a request that changes nothing is to be recorded. */
+    boolean isRecordDue(StatorSession session) {
+        return session.idleTime().isRecordDue(session.recordedAccess(), now());
     }
+
+    /** Is called before each patch of a session, and may add fields to it. */
+    void beforePatch(StatorSession session, ObjectNode fields, Duration ttl) {}
+
+    /** Is called with the fields that a deleted object had. */
+    void afterDelete(ObjectNode fields) {}
 
     String nextId(@Nullable String storedId) {
-        String id = ids.generate();
+        String id = settings.ids().generate();
         if (storedId != null) {
             formerIds.put(id, storedId);
         }
@@ -142,21 +126,87 @@ public final class StatorSessionRepository implements SessionRepository<StatorSe
     }
 
     Instant now() {
-        return clock.instant();
+        return settings.clock().instant();
     }
 
-    String encode(Object attribute) {
-        return Base64.getEncoder().encodeToString((byte[]) serializer.convert(attribute, OBJECT, BYTES));
-    }
-
-    /** Takes an unreadable attribute as absent. An error would fail each request of its user, even the logout. */
-    Optional<Object> decode(String name, String field) {
+    private void save(StatorSession session, boolean isRequest) {
+        boolean isNew;
+        session.saves.lock();
         try {
-            return Optional.ofNullable(serializer.convert(Base64.getDecoder().decode(field), BYTES, OBJECT));
-        } catch (ConversionException | IllegalArgumentException e) {
-            String cause = NestedExceptionUtils.getMostSpecificCause(e).toString();
-            LOG.warn("An attribute of a session cannot be read, and counts as absent. name={} cause={}", name, cause);
-            return Optional.empty();
+            isNew = session.storedId == null;
+            write(session, isRequest);
+        } finally {
+            session.saves.unlock();
         }
+        if (isNew) {
+            settings.events().publishEvent(new SessionCreatedEvent(this, session));
+            save(session, isRequest); // a listener may have changed it
+        }
+    }
+
+    private void write(StatorSession session, boolean isRequest) {
+        String storedId = session.storedId;
+        ObjectNode changes = session.changes();
+        boolean isInPlace = session.getId().equals(storedId);
+        if (isRequest && (!changes.isEmpty() || !isInPlace || isRecordDue(session))) {
+            session.setLastAccessedTime(now());
+        } else if (isRequest) {
+            return;
+        }
+        if (isRequest || session.hasUnsavedAccess()) {
+            changes.put(ACCESSED, session.getLastAccessedTime().toEpochMilli());
+        }
+        if (storedId == null) {
+            create(session, session.fields().setAll(changes), changes);
+        } else if (!isInPlace) {
+            move(session, storedId, changes);
+        } else if (!changes.isEmpty()) {
+            Duration ttl = session.idleTime().ttl();
+            beforePatch(session, changes, ttl);
+            objects.patch(nameOf(storedId), changes, ttl);
+            session.saved(storedId, changes);
+        }
+    }
+
+    /** Takes another ID after a failed attempt, whose {@code created} could otherwise arrive after a logout. */
+    private void create(StatorSession session, ObjectNode fields, ObjectNode changes) {
+        String id = session.isCreationUnknown ? session.changeSessionId() : session.getId();
+        StatorSession whole = sessionOf(id, fields.deepCopy());
+        Duration ttl = whole.idleTime().ttl();
+        ObjectNode added = fields.objectNode();
+        beforePatch(whole, added, ttl);
+        session.isCreationUnknown = true;
+        objects.patch(nameOf(id), fields.setAll(added), ttl);
+        session.isCreationUnknown = false;
+        session.saved(id, changes.setAll(added));
+    }
+
+    /**
+     * Moves a session to its new ID, with what other requests have saved meanwhile. A session that has ended gets its
+     * former ID back, so that the response replaces no cookie that the browser has got since.
+     */
+    private void move(StatorSession session, String formerId, ObjectNode changes) {
+        ObjectNode fields = objects.read(nameOf(formerId));
+        if (fields.has(CREATED)) {
+            fields.setAll(changes);
+            create(session, fields, changes);
+            afterDelete(objects.delete(nameOf(formerId)));
+        } else {
+            session.restoreId(formerId);
+            session.saved(formerId, changes);
+        }
+    }
+
+    private void end(String id, BiFunction<Object, Session, SessionDestroyedEvent> event) {
+        ObjectNode fields = objects.delete(nameOf(id));
+        afterDelete(fields);
+        if (fields.has(CREATED)) {
+            settings.events().publishEvent(event.apply(this, sessionOf(id, fields)));
+        }
+    }
+
+    private StatorSession sessionOf(String id, ObjectNode fields) {
+        fields.properties().removeIf(field -> field.getValue().isNull());
+        return new StatorSession(this, settings.codec(), id, fields);
     }
 }

@@ -1,7 +1,5 @@
 package dev.stator.spring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,17 +11,18 @@ import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/**
- * Reaches the objects of sessions through the client. A key is the prefix and the SHA-256 of the session ID. So any
- * cookie gives a valid key, and lists, logs and backups show no ID with which a reader could act as the user.
- */
-final class StoredObjects implements SessionObjects {
+/** Reaches the objects of sessions through the client, unless the {@link CircuitBreaker} knows that the store is down. */
+final class StoredObjects implements SessionObjects, AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int TOO_LARGE = 413;
+    private static final int DISK_FULL = 507;
+    private static final long PROBE_PAUSE_MILLIS = 100;
 
     private interface Request<T> {
         T send() throws InterruptedException;
@@ -31,39 +30,60 @@ final class StoredObjects implements SessionObjects {
 
     private final BlockingClient client;
     private final String prefix;
+    private final CircuitBreaker breaker;
 
     StoredObjects(StatorClient client, String prefix) {
         this.client = client.blocking();
         this.prefix = prefix;
+        // Each probe reads another key, since some keys may stay unavailable.
+        this.breaker = new CircuitBreaker(
+                () -> client.get(key(UUID.randomUUID().toString()))
+                        .thenApply(read -> outageIn(read).isEmpty()),
+                CompletableFuture.delayedExecutor(PROBE_PAUSE_MILLIS, TimeUnit.MILLISECONDS),
+                System::nanoTime);
     }
 
     @Override
-    public ObjectNode read(String id) {
-        ReadResult result = get(id);
+    public ObjectNode read(String name) {
+        ReadResult result = get(name);
         if (result instanceof ReadResult.NotFound) {
             return JSON.createObjectNode();
         }
-        if (result instanceof ReadResult.Found found && parse(found.value()) instanceof ObjectNode fields) {
-            return fields;
-        }
-        throw new SessionStoreException("another program has put a value into the session " + key(id)
-                + ": delete that key, and give each program a prefix of its own");
+        return fieldsOf(result)
+                .orElseThrow(() -> new SessionStoreException("another program has put a value into the session "
+                        + key(name) + ": delete that key, and give each program a prefix of its own"));
     }
 
     @Override
-    public void patch(String id, ObjectNode fields, Duration ttl) {
-        write("save", () -> client.patch(key(id), fields.toString(), WriteOptions.PLAIN.withObjectTtl(ttl)));
+    public void patch(String name, ObjectNode fields, Duration ttl) {
+        require("save", send(() -> client.patch(key(name), fields.toString(), WriteOptions.PLAIN.withObjectTtl(ttl))));
+    }
+
+    @Override
+    public boolean patchWithoutRenewal(String name, ObjectNode fields, Duration ttl) {
+        WriteResult result = send(() -> client.patch(key(name), fields.toString(), WriteOptions.PLAIN.withTtl(ttl)));
+        if (result instanceof WriteResult.Refused refused && refused.status() == TOO_LARGE) {
+            return false;
+        }
+        require("index", result);
+        return true;
     }
 
     /** Reads first: without a context, a fallback node may acknowledge a delete that covers nothing. */
     @Override
-    public void delete(String id) {
-        ReadResult result = get(id);
+    public ObjectNode delete(String name) {
+        ReadResult result = get(name);
         if (result instanceof ReadResult.Found found) {
-            delete(id, found.context());
+            delete(name, found.context());
         } else if (result instanceof ReadResult.Siblings siblings) {
-            delete(id, siblings.context());
+            delete(name, siblings.context());
         }
+        return fieldsOf(result).orElseGet(JSON::createObjectNode);
+    }
+
+    @Override
+    public void close() {
+        breaker.close();
     }
 
     /**
@@ -83,35 +103,57 @@ final class StoredObjects implements SessionObjects {
             throw new IllegalStateException("the store has conflictResolution: LastWriteWins, with which a request"
                     + " could undo a logout: set stator.endpoints to a store with conflictResolution: Siblings");
         }
-        get("");
+        get(SessionKeys.nameOf(""));
     }
 
-    private void delete(String id, Context seen) {
-        write("delete", () -> client.delete(key(id), WriteOptions.PLAIN.withContext(seen)));
+    private void delete(String name, Context seen) {
+        require("delete", send(() -> client.delete(key(name), WriteOptions.PLAIN.withContext(seen))));
     }
 
-    private ReadResult get(String id) {
-        ReadResult result = send(() -> client.get(key(id)));
+    private ReadResult get(String name) {
+        ReadResult result = send(() -> client.get(key(name)));
         if (result instanceof ReadResult.Failed failed) {
             throw new SessionStoreException("the store cannot read a session: " + failed.reason());
         }
         return result;
     }
 
-    private static void write(String verb, Request<WriteResult> request) {
-        WriteResult result = send(request);
+    private static void require(String verb, WriteResult result) {
         if (!(result instanceof WriteResult.Written)) {
             throw new SessionStoreException("the store cannot " + verb + " a session: " + result);
         }
     }
 
-    private static <T> T send(Request<T> request) {
+    private <T> T send(Request<T> request) {
+        long begun = breaker.admit();
         try {
-            return request.send();
+            T result = request.send();
+            if (!(result instanceof StatorClient.Page)) { // a node serves pages without a quorum
+                outageIn(result).ifPresentOrElse(reason -> breaker.timedOut(begun, reason), breaker::succeeded);
+            }
+            return result;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SessionStoreException("the thread was interrupted while it waited for the store");
         }
+    }
+
+    /** Returns the reason of a result that may mean that the store is down. A store with full disks still reads. */
+    private static Optional<String> outageIn(Object result) {
+        if (result instanceof ReadResult.Failed failed) {
+            return Optional.of(failed.reason());
+        } else if (result instanceof WriteResult.NotApplied failed && failed.status() != DISK_FULL) {
+            return Optional.of(failed.reason());
+        } else if (result instanceof WriteResult.Unknown failed) {
+            return Optional.of(failed.reason());
+        }
+        return result instanceof StatorClient.Nothing nothing ? Optional.of(nothing.reason()) : Optional.empty();
+    }
+
+    private static Optional<ObjectNode> fieldsOf(ReadResult result) {
+        return result instanceof ReadResult.Found found && parse(found.value()) instanceof ObjectNode fields
+                ? Optional.of(fields)
+                : Optional.empty();
     }
 
     private static JsonNode parse(byte[] json) {
@@ -122,12 +164,7 @@ final class StoredObjects implements SessionObjects {
         }
     }
 
-    private Key key(String id) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(UTF_8));
-            return Key.of(prefix + HexFormat.of().formatHex(hash));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+    private Key key(String name) {
+        return Key.of(prefix + name);
     }
 }

@@ -1,5 +1,6 @@
 package dev.stator.spring;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.springframework.session.UuidSessionIdGenerator;
 
 /** Objects whose fields expire and are renewed as docs/API.md says, by a clock that the test sets. */
 final class MemoryObjects implements SessionObjects {
@@ -20,43 +23,81 @@ final class MemoryObjects implements SessionObjects {
         }
     }
 
-    /** The ID and the names of the fields of each patch. */
-    record Patch(String id, List<String> names) {}
+    /** The name of the object and the names of the fields of each patch. */
+    record Patch(String name, List<String> names) {}
 
     final List<Patch> patches = new ArrayList<>();
+    final List<Object> events = new ArrayList<>();
     Instant now = Instant.parse("2030-03-04T10:00:00Z");
-    boolean refusesPatches;
+    int reads;
+    int fieldsMax = 1_000;
+    Predicate<String> failsPatchOf = name -> false;
+
+    /** Runs once, after the next patch has been sent and before it is applied. */
+    Runnable duringNextPatch = () -> {};
 
     private final Map<String, Map<String, Field>> objects = new HashMap<>();
 
+    StatorSessionRepository.Settings settings(Duration idle) {
+        AttributeCodec codec =
+                new AttributeCodec(AttributeCodec.javaSerialization(getClass().getClassLoader()));
+        return new StatorSessionRepository.Settings(
+                idle, codec, UuidSessionIdGenerator.getInstance(), events::add, () -> now);
+    }
+
+    void pass(Duration time) {
+        now = now.plus(time);
+    }
+
+    /** Returns the names and the content of all objects that have fields. */
+    Map<String, ObjectNode> all() {
+        return objects.keySet().stream().filter(name -> !live(name).isEmpty()).collect(toMap(name -> name, this::read));
+    }
+
     @Override
-    public ObjectNode read(String id) {
+    public ObjectNode read(String name) {
+        reads++;
         ObjectNode object = JsonNodeFactory.instance.objectNode();
-        live(id).forEach((name, field) -> object.set(name, field.value()));
+        live(name).forEach((field, value) -> object.set(field, value.value()));
         return object;
     }
 
     @Override
-    public void patch(String id, ObjectNode fields, Duration ttl) {
-        assertThat(ttl).isBetween(Duration.ofSeconds(1), Duration.ofDays(3_650));
-        patches.add(new Patch(
-                id, fields.properties().stream().map(Map.Entry::getKey).toList()));
-        if (refusesPatches) {
-            throw new SessionStoreException("the outcome is unknown");
-        }
-        Map<String, Field> object = live(id);
-        object.replaceAll((name, field) -> field.renewedUntil(now.plus(ttl)));
-        fields.properties().forEach(field -> object.put(field.getKey(), new Field(field.getValue(), now.plus(ttl))));
-        object.values().removeIf(field -> field.value().isNull());
+    public void patch(String name, ObjectNode fields, Duration ttl) {
+        assertThat(patchWithoutRenewal(name, fields, ttl)).isTrue();
+        live(name).replaceAll((field, value) -> value.renewedUntil(now.plus(ttl)));
     }
 
     @Override
-    public void delete(String id) {
-        objects.remove(id);
+    public boolean patchWithoutRenewal(String name, ObjectNode fields, Duration ttl) {
+        assertThat(ttl).isBetween(Duration.ofSeconds(1), Duration.ofDays(3_650));
+        patches.add(new Patch(
+                name, fields.properties().stream().map(Map.Entry::getKey).toList()));
+        Runnable during = duringNextPatch;
+        duringNextPatch = () -> {};
+        during.run();
+        if (failsPatchOf.test(name)) {
+            throw new SessionStoreException("the outcome is unknown");
+        }
+        Map<String, Field> object = new HashMap<>(live(name));
+        fields.properties().forEach(field -> object.put(field.getKey(), new Field(field.getValue(), now.plus(ttl))));
+        object.values().removeIf(field -> field.value().isNull());
+        if (object.size() > fieldsMax) {
+            return false;
+        }
+        objects.put(name, object);
+        return true;
     }
 
-    private Map<String, Field> live(String id) {
-        Map<String, Field> object = objects.computeIfAbsent(id, absent -> new HashMap<>());
+    @Override
+    public ObjectNode delete(String name) {
+        ObjectNode fields = read(name);
+        objects.remove(name);
+        return fields;
+    }
+
+    private Map<String, Field> live(String name) {
+        Map<String, Field> object = objects.computeIfAbsent(name, absent -> new HashMap<>());
         object.values().removeIf(field -> !field.expires().isAfter(now));
         return object;
     }

@@ -1,28 +1,33 @@
 package dev.stator.spring;
 
+import static dev.stator.spring.SessionKeys.nameOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.stator.testkit.Eventually;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.session.UuidSessionIdGenerator;
+import org.springframework.session.events.AbstractSessionEvent;
+import org.springframework.session.events.SessionCreatedEvent;
+import org.springframework.session.events.SessionDeletedEvent;
+import org.springframework.session.events.SessionExpiredEvent;
 
 class StatorSessionRepositoryTest {
     private static final Duration IDLE = Duration.ofMinutes(30);
 
     private final MemoryObjects store = new MemoryObjects();
-    private final StatorSessionRepository sessions = new StatorSessionRepository(
-            store,
-            IDLE,
-            StatorSessionAutoConfiguration.javaSerialization(getClass().getClassLoader()),
-            UuidSessionIdGenerator.getInstance(),
-            () -> store.now);
+    private final StatorSessionRepository sessions = new StatorSessionRepository(store, store.settings(IDLE));
     private final String id = logIn();
 
     @Test
@@ -32,7 +37,7 @@ class StatorSessionRepositoryTest {
 
         slow.setAttribute("cart", "tea");
         slow.setMaxInactiveInterval(Duration.ofDays(1));
-        sessions.save(slow);
+        sessions.saveForRequest(slow);
 
         assertThat(sessions.findById(id)).isNull();
     }
@@ -40,11 +45,11 @@ class StatorSessionRepositoryTest {
     @Test
     void createdIsWrittenOnceAlsoByTheRequestThatMadeTheSession() {
         StatorSession session = sessions.createSession();
-        sessions.save(session);
+        sessions.saveForRequest(session);
         sessions.deleteById(session.getId());
 
         session.setAttribute("cart", "tea");
-        sessions.save(session);
+        sessions.saveForRequest(session);
 
         assertThat(sessions.findById(session.getId())).isNull();
     }
@@ -56,7 +61,7 @@ class StatorSessionRepositoryTest {
         String first = session.getId();
         failToSave(session);
 
-        sessions.save(session);
+        sessions.saveForRequest(session);
 
         assertThat(session.getId()).isNotEqualTo(first);
         assertThat(load(session.getId()).<String>getAttribute("cart")).isEqualTo("tea");
@@ -68,7 +73,7 @@ class StatorSessionRepositoryTest {
         session.setAttribute("cart", "tea");
         failToSave(session);
 
-        sessions.save(session);
+        sessions.saveForRequest(session);
 
         assertThat(load(id).<String>getAttribute("cart")).isEqualTo("tea");
     }
@@ -83,8 +88,8 @@ class StatorSessionRepositoryTest {
         right.getAttribute("user");
         right.removeAttribute("cart");
         right.setAttribute("theme", "dark");
-        sessions.save(left);
-        sessions.save(right);
+        sessions.saveForRequest(left);
+        sessions.saveForRequest(right);
 
         assertThat(load(id).getAttributeNames()).containsOnly("cart", "theme");
     }
@@ -94,12 +99,12 @@ class StatorSessionRepositoryTest {
         StatorSession login = load(id);
         StatorSession tab = load(id);
         tab.setAttribute("cart", "tea");
-        sessions.save(tab);
+        sessions.saveForRequest(tab);
 
         String newId = login.changeSessionId();
         login.removeAttribute("user");
         login.setAttribute("role", "admin");
-        sessions.save(login);
+        sessions.saveForRequest(login);
 
         assertThat(sessions.findById(id)).isNull();
         assertThat(load(newId).getAttributeNames()).containsOnly("cart", "role");
@@ -112,8 +117,8 @@ class StatorSessionRepositoryTest {
         String newId = slow.changeSessionId();
         sessions.deleteById(id);
 
-        sessions.save(slow);
-        sessions.save(slow);
+        sessions.saveForRequest(slow);
+        sessions.saveForRequest(slow);
 
         assertThat(sessions.findById(newId)).isNull();
         assertThat(sessions.findById(id)).isNull();
@@ -145,8 +150,8 @@ class StatorSessionRepositoryTest {
         store.patches.clear();
 
         for (int second = 0; second < 120; second++) {
-            pass(Duration.ofSeconds(1));
-            sessions.save(load(id));
+            store.pass(Duration.ofSeconds(1));
+            sessions.saveForRequest(load(id));
         }
 
         assertThat(store.patches)
@@ -156,24 +161,24 @@ class StatorSessionRepositoryTest {
 
     @Test
     void sessionLastsItsIdleTimeAfterARequestThatWasNotRecorded() {
-        pass(Duration.ofSeconds(59));
-        sessions.save(load(id));
+        store.pass(Duration.ofSeconds(59));
+        sessions.saveForRequest(load(id));
 
-        pass(IDLE);
+        store.pass(IDLE);
         assertThat(load(id).getAttributeNames()).containsOnly("user");
-        pass(Duration.ofSeconds(1));
+        store.pass(Duration.ofSeconds(1));
         assertThat(sessions.findById(id)).isNull();
     }
 
     @Test
     void slowRequestDoesNotSetTheAccessBack() {
         StatorSession slow = load(id);
-        pass(Duration.ofMinutes(20));
-        sessions.save(load(id));
+        store.pass(Duration.ofMinutes(20));
+        sessions.saveForRequest(load(id));
 
         slow.setAttribute("cart", "tea");
-        sessions.save(slow);
-        pass(IDLE);
+        sessions.saveForRequest(slow);
+        store.pass(IDLE);
 
         assertThat(load(id).getAttributeNames()).containsOnly("user", "cart");
     }
@@ -183,7 +188,7 @@ class StatorSessionRepositoryTest {
     void longerIdleTimeRenewsAllAttributes(long seconds) {
         setIdleTime(Duration.ofSeconds(seconds));
 
-        pass(Duration.ofDays(400));
+        store.pass(Duration.ofDays(400));
 
         assertThat(load(id).getAttributeNames()).containsOnly("user");
         assertThat(load(id).getMaxInactiveInterval()).hasSeconds(seconds);
@@ -196,10 +201,10 @@ class StatorSessionRepositoryTest {
         StatorSession slow = load(id);
         setIdleTime(Duration.ofSeconds(seconds));
 
-        pass(Duration.ofSeconds(seconds).multipliedBy(31).dividedBy(30).plusMillis(1));
+        store.pass(Duration.ofSeconds(seconds).multipliedBy(31).dividedBy(30).plusMillis(1));
         assertThat(sessions.findById(id)).isNull();
         slow.setAttribute("cart", "tea");
-        sessions.save(slow);
+        sessions.saveForRequest(slow);
 
         assertThat(sessions.findById(id)).isNull();
     }
@@ -210,7 +215,7 @@ class StatorSessionRepositoryTest {
         sessions.deleteById(id);
 
         List.of("created", "accessed", "maxIdle").forEach(name -> slow.setAttribute(name, 1L));
-        sessions.save(slow);
+        sessions.saveForRequest(slow);
 
         assertThat(sessions.findById(id)).isNull();
     }
@@ -228,21 +233,176 @@ class StatorSessionRepositoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"not base64", "bm8gb2JqZWN0"})
     void unreadableAttributeIsAbsentAndStaysForOtherInstances(String field) {
-        store.patch(id, JsonNodeFactory.instance.objectNode().put("attribute:cart", field), IDLE);
+        store.patch(nameOf(id), JsonNodeFactory.instance.objectNode().put("attribute:cart", field), IDLE);
         StatorSession session = load(id);
 
         assertThat(session.getAttributeNames()).containsOnly("user");
         session.setAttribute("theme", new byte[] {7});
+        sessions.saveForRequest(session);
+
+        assertThat(store.read(nameOf(id)).path("attribute:cart").asText()).isEqualTo(field);
+        assertThat(load(id).<byte[]>getAttribute("theme")).containsExactly(7);
+    }
+
+    @Test
+    void attributeThatIsSetDuringASaveGoesIntoTheNextOne() {
+        StatorSession session = load(id);
+        session.setAttribute("cart", "tea");
+        store.duringNextPatch = () -> {
+            session.setAttribute("cart", "jam");
+            session.setAttribute("theme", "dark");
+        };
+
+        sessions.saveForRequest(session);
+        sessions.saveForRequest(session);
+
+        assertThat(load(id).<String>getAttribute("cart")).isEqualTo("jam");
+        assertThat(load(id).<String>getAttribute("theme")).isEqualTo("dark");
+    }
+
+    @Test
+    void twoThreadsThatSaveANewSessionStoreOne() throws InterruptedException {
+        sessions.deleteById(id);
+        StatorSession session = sessions.createSession();
+        Thread second = new Thread(() -> sessions.saveForRequest(session));
+        store.duringNextPatch = () -> {
+            second.start();
+            Eventually.await("the second save")
+                    .until(() -> second.getState() == Thread.State.WAITING || !second.isAlive());
+        };
+
+        sessions.saveForRequest(session);
+        second.join();
+
+        assertThat(store.all()).containsOnlyKeys(nameOf(session.getId()));
+    }
+
+    @Test
+    void attributeThatIsChangedInPlaceIsSavedAndOneThatIsSetUnchangedIsNot() {
+        change("cart", new ArrayList<>(List.of("tea")));
+        StatorSession page = load(id);
+        List<String> shown = page.getAttribute("cart");
+        StatorSession tab = load(id);
+
+        tab.<List<String>>getRequiredAttribute("cart").add("jam");
+        sessions.saveForRequest(tab);
+        page.setAttribute("cart", shown);
+        sessions.saveForRequest(page);
+
+        assertThat(load(id).<List<String>>getAttribute("cart")).containsExactly("tea", "jam");
+    }
+
+    @Test
+    void attributeWithOtherBytesAfterARoundTripIsUnchanged() {
+        Map<String, Object> cart = new HashMap<>(4_096);
+        cart.put(
+                "items",
+                new HashSet<>(Stream.generate(() -> new int[0]).limit(20).toList()));
+        change("cart", cart);
+        store.patches.clear();
+        StatorSession page = load(id);
+
+        page.setAttribute("cart", page.getAttribute("cart"));
+        sessions.saveForRequest(page);
+
+        assertThat(store.patches).isEmpty();
+    }
+
+    @Test
+    void attributeThatCannotBeSerializedFailsOnlyARequestThatSetsIt() {
+        change("cart", new ArrayList<>());
+        StatorSession session = load(id);
+        List<Object> cart = session.getRequiredAttribute("cart");
+        cart.add(new Object());
+
+        session.setAttribute("theme", "dark");
+        sessions.saveForRequest(session);
+        session.setAttribute("cart", cart);
+
+        assertThat(load(id).<String>getAttribute("theme")).isEqualTo("dark");
+        assertThatThrownBy(() -> sessions.saveForRequest(session)).hasRootCauseMessage("java.lang.Object");
+    }
+
+    @Test
+    void newIdDoesNotWriteBackWhatTheRequestHasOnlyRead() {
+        StatorSession login = load(id);
+        login.getAttribute("user");
+        change("user", "bob");
+
+        String newId = login.changeSessionId();
+        sessions.saveForRequest(login);
+        sessions.saveForRequest(login);
+
+        assertThat(load(newId).<String>getAttribute("user")).isEqualTo("bob");
+    }
+
+    @Test
+    void saveOfAJobIsNoAccess() {
+        for (int minute = 1; minute <= 30; minute++) {
+            store.pass(Duration.ofMinutes(1));
+            StatorSession session = load(id);
+            session.setAttribute("minute", minute);
+            sessions.save(session);
+        }
+
+        store.pass(Duration.ofMinutes(1));
+
+        assertThat(sessions.findById(id)).isNull();
+    }
+
+    @Test
+    void jobWithAnOldCopyNeitherEndsTheSessionNorSetsItsAccessBack() {
+        StatorSession copy = load(id);
+        store.pass(Duration.ofMinutes(20));
+        sessions.saveForRequest(load(id));
+        store.pass(Duration.ofMinutes(20));
+
+        copy.setAttribute("report", "ready");
+        sessions.save(copy);
+
+        assertThat(load(id).getAttributeNames()).containsOnly("user", "report");
+    }
+
+    @Test
+    void timeOfAccessThatAJobSetsIsSaved() {
+        StatorSession session = load(id);
+
+        session.setLastAccessedTime(store.now.minusSeconds(1));
+        sessions.save(session);
+        assertThat(load(id).getLastAccessedTime()).isEqualTo(store.now.minusSeconds(1));
+        session.setLastAccessedTime(store.now.minus(IDLE));
         sessions.save(session);
 
-        assertThat(store.read(id).path("attribute:cart").asText()).isEqualTo(field);
-        assertThat(load(id).<byte[]>getAttribute("theme")).containsExactly(7);
+        assertThat(session.isExpired()).isTrue();
+        assertThat(sessions.findById(id)).isNull();
+        assertThat(store.events).last().isInstanceOf(SessionExpiredEvent.class);
+    }
+
+    @Test
+    void creationAndDeletionAreAnnouncedOnceAndANewIdIsNot() {
+        StatorSession session = load(id);
+        String newId = session.changeSessionId();
+        sessions.saveForRequest(session);
+
+        sessions.deleteById(newId);
+        sessions.deleteById(newId);
+
+        assertThat(store.events).hasExactlyElementsOfTypes(SessionCreatedEvent.class, SessionDeletedEvent.class);
+        StatorSession deleted = ((AbstractSessionEvent) store.events.get(1)).getSession();
+        assertThat(deleted.getId()).isEqualTo(newId);
+        assertThat(deleted.<String>getAttribute("user")).isEqualTo("ada");
+    }
+
+    private void change(String name, Object value) {
+        StatorSession session = load(id);
+        session.setAttribute(name, value);
+        sessions.saveForRequest(session);
     }
 
     private String logIn() {
         StatorSession session = sessions.createSession();
         session.setAttribute("user", "ada");
-        sessions.save(session);
+        sessions.saveForRequest(session);
         return session.getId();
     }
 
@@ -253,16 +413,12 @@ class StatorSessionRepositoryTest {
     private void setIdleTime(Duration time) {
         StatorSession session = load(id);
         session.setMaxInactiveInterval(time);
-        sessions.save(session);
+        sessions.saveForRequest(session);
     }
 
     private void failToSave(StatorSession session) {
-        store.refusesPatches = true;
-        assertThatThrownBy(() -> sessions.save(session)).isInstanceOf(SessionStoreException.class);
-        store.refusesPatches = false;
-    }
-
-    private void pass(Duration time) {
-        store.now = store.now.plus(time);
+        store.failsPatchOf = name -> true;
+        assertThatThrownBy(() -> sessions.saveForRequest(session)).isInstanceOf(SessionStoreException.class);
+        store.failsPatchOf = name -> false;
     }
 }
