@@ -5,6 +5,7 @@ import java.security.Principal;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -16,6 +17,8 @@ import org.springframework.security.crypto.password.NoOpPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.HttpStatusEntryPoint;
+import org.springframework.session.FindByIndexNameSessionRepository;
+import org.springframework.session.security.SpringSessionBackedSessionRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -28,9 +31,18 @@ public class Shop {
         SpringApplication.run(Shop.class, arguments);
     }
 
+    /** With an index of sessions, a user whose name begins with "single" may have one session. */
     @Bean
-    SecurityFilterChain security(HttpSecurity http) throws Exception {
-        return http.authorizeHttpRequests(paths -> paths.requestMatchers("/error", "/actuator/**")
+    SecurityFilterChain security(HttpSecurity http, ObjectProvider<FindByIndexNameSessionRepository<?>> indexed)
+            throws Exception {
+        FindByIndexNameSessionRepository<?> sessions = indexed.getIfAvailable();
+        if (sessions != null) {
+            http.sessionManagement(management -> management.sessionConcurrency(limit -> limit.maximumSessions(
+                            user -> user.getName().startsWith("single") ? 1 : -1)
+                    .maxSessionsPreventsLogin(true)
+                    .sessionRegistry(new SpringSessionBackedSessionRegistry<>(sessions))));
+        }
+        return http.authorizeHttpRequests(paths -> paths.requestMatchers("/error", "/actuator/**", "/open/**", "/jobs/**")
                         .permitAll()
                         .anyRequest()
                         .authenticated())

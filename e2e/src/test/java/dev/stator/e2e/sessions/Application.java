@@ -10,9 +10,11 @@ package dev.stator.e2e.sessions;
  *   <li>{@code POST /slow?name=N&value=V&millis=M} loads the session, waits, sets an attribute and answers with 200.
  *   <li>{@code GET /attributes} answers with the attributes as a JSON object.
  *   <li>{@code POST /logout} ends the session, if there is one, and answers with a status below 400.
+ *   <li>{@code POST /idle?seconds=S} sets the idle time of the session.
  * </ul>
  *
- * Without a login, {@code /me}, {@code /slow} and {@code /attributes} answer with 401.
+ * Without a login, {@code /me}, {@code /slow}, {@code /attributes} and {@code /idle} answer with 401. {@link Scenarios}
+ * also use the pages below {@code /open}, which need no login, and below {@code /jobs}, which use the store directly.
  */
 @FunctionalInterface
 interface Application {

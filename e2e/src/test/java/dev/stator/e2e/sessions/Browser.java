@@ -2,6 +2,7 @@ package dev.stator.e2e.sessions;
 
 import dev.stator.testkit.Eventually;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpCookie;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,10 +46,14 @@ final class Browser {
     }
 
     void logIn(String user, URI instance) {
-        Answer answer = served(() -> post(instance, "/login", "username=" + user + "&password=secret"));
+        Answer answer = served(() -> tryLogin(user, instance));
         if (answer.status() >= 400) {
             throw new AssertionError("the login of " + user + " was refused: " + answer);
         }
+    }
+
+    Answer tryLogin(String user, URI instance) throws InterruptedException {
+        return post(instance, "/login", "username=" + user + "&password=secret");
     }
 
     /** Returns a browser that keeps the present cookies, whatever this one is told later. */
@@ -66,22 +71,42 @@ final class Browser {
         return post(instance, path, "");
     }
 
+    Answer delete(URI instance, String path) throws InterruptedException {
+        return send(HttpRequest.newBuilder(instance.resolve(path)).DELETE());
+    }
+
+    /** Posts, and returns the body of the page at another instance, which it asks for as soon as the headers arrive. */
+    String postAndFollow(URI instance, String path, URI other) throws IOException, InterruptedException {
+        HttpResponse<InputStream> redirect = HTTP.send(
+                withCookies(HttpRequest.newBuilder(instance.resolve(path)).POST(HttpRequest.BodyPublishers.noBody())),
+                HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream rest = redirect.body()) {
+            redirect.headers().allValues("Set-Cookie").forEach(this::keep);
+            URI location = URI.create(redirect.headers().firstValue("Location").orElseThrow());
+            String page = served(() -> get(other, location.getPath() + "?" + location.getQuery()))
+                    .body();
+            rest.readAllBytes();
+            return page;
+        }
+    }
+
     private Answer post(URI instance, String path, String form) throws InterruptedException {
         return send(HttpRequest.newBuilder(instance.resolve(path))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form)));
     }
 
-    private Answer send(HttpRequest.Builder request) throws InterruptedException {
+    private HttpRequest withCookies(HttpRequest.Builder request) {
         if (!cookies.isEmpty()) {
             request.header(
                     "Cookie", cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
+        return request.timeout(Duration.ofSeconds(Eventually.GUARD_SECONDS)).build();
+    }
+
+    private Answer send(HttpRequest.Builder request) throws InterruptedException {
         try {
-            HttpResponse<String> response = HTTP.send(
-                    request.timeout(Duration.ofSeconds(Eventually.GUARD_SECONDS))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = HTTP.send(withCookies(request), HttpResponse.BodyHandlers.ofString());
             List<String> setCookies = response.headers().allValues("Set-Cookie");
             setCookies.forEach(this::keep);
             return new Answer(response.statusCode(), response.body(), setCookies);

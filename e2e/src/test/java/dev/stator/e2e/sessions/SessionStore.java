@@ -3,6 +3,7 @@ package dev.stator.e2e.sessions;
 import dev.stator.e2e.Cluster;
 import dev.stator.e2e.Shell;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,13 @@ record SessionStore(Cluster cluster) implements AutoCloseable {
         return up(directory, MANIFEST);
     }
 
+    /** Starts the nodes with the JVM options of users, which compile slower and then run faster. */
+    static SessionStore forMeasuring(Path directory) {
+        Shell shell = Shell.in(directory, Path.of(".."));
+        shell.set("STATOR_NODE_JAVA_OPTS", "");
+        return new SessionStore(Cluster.up(shell, directory, MANIFEST));
+    }
+
     /** Starts a store of one node that cannot keep sessions. */
     static SessionStore withLastWriteWins(Path directory) {
         return up(directory, LAST_WRITE_WINS);
@@ -52,6 +60,10 @@ record SessionStore(Cluster cluster) implements AutoCloseable {
 
     Path ca() {
         return cluster.ca();
+    }
+
+    List<Long> pids() {
+        return cluster.nodes().stream().map(Cluster.Node::pid).toList();
     }
 
     /** Runs at least so many races, while one node after the other gets SIGKILL and returns. At least one does. */

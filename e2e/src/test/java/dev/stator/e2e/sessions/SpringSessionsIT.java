@@ -1,10 +1,12 @@
 package dev.stator.e2e.sessions;
 
 import static dev.stator.e2e.sessions.Browser.served;
+import static dev.stator.e2e.sessions.Scenarios.Framework.SPRING;
 import static dev.stator.e2e.sessions.SpringShop.BOOT_3;
 import static dev.stator.e2e.sessions.SpringShop.BOOT_4;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.client.ReadResult;
@@ -26,10 +28,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +57,8 @@ class SpringSessionsIT {
             Application shop = SpringShop.withStator(directory, boot)
                     .on(
                             store,
+                            SpringShop.INDEX,
+                            SpringShop.ACTUATOR,
                             "stator.session-prefix=" + boot + ":",
                             "management.endpoint.health.show-components=always",
                             "server.servlet.session.timeout=45m",
@@ -77,6 +84,11 @@ class SpringSessionsIT {
         assertThat(List.of(result.returned(), result.broken(), result.loggedOut(), result.lostAttributes()))
                 .as(result.toString())
                 .containsOnly(0);
+    }
+
+    @TestFactory
+    Stream<DynamicContainer> scenarios() {
+        return shops.keySet().stream().map(boot -> dynamicContainer(boot, Scenarios.shortForm(shop(boot), SPRING)));
     }
 
     @ParameterizedTest

@@ -1,11 +1,14 @@
 package dev.stator.e2e.sessions;
 
+import dev.stator.e2e.Release;
 import dev.stator.e2e.Shell;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The application in {@code e2e/spring-shop}, built by Maven as a project of its own under Spring Boot's parent. */
@@ -13,8 +16,13 @@ record SpringShop(String classPath) {
     static final String BOOT_3 = "3.5.16";
     static final String BOOT_4 = "4.2.0";
 
+    /** The properties that turn on the index of sessions by user on Stator, and the actuator's endpoint. */
+    static final String INDEX = "stator.session-index-secret=the secret of the shop";
+
+    static final String ACTUATOR = "management.endpoints.web.exposure.include=health,sessions";
+
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final String SOURCE = "src/main/java/shop/Shop.java";
+    private static final String SOURCES = "src/main/java/shop";
 
     /** No Maven repository has this version, so the application gets the jars of this build. */
     private static final String VERSION = "0-under-test";
@@ -42,8 +50,21 @@ record SpringShop(String classPath) {
         return with(all);
     }
 
-    Application on(Valkey valkey) {
-        return with(List.of("spring.data.redis.url=" + valkey.url()));
+    Application on(Valkey valkey, String... properties) {
+        List<String> all = new ArrayList<>(List.of("spring.data.redis.url=" + valkey.url()));
+        all.addAll(List.of(properties));
+        return with(all);
+    }
+
+    /** Returns the application with the adapter and the client of a release. */
+    SpringShop withAdapterOf(Release release, Path directory) throws IOException {
+        Path checkout = Files.createTempDirectory(directory, "release");
+        release.checkOut(checkout);
+        String build = "./mvnw -q -B compile -pl spring-session -am -Dcompiler.checks=-proc:none -Denforcer.skip";
+        new Shell(checkout).run(List.of("bash", "-c", build), 900).orFail();
+        return new SpringShop(classPath.replaceAll(
+                "[^:]*/stator-([a-z-]+)-" + VERSION + "\\.jar",
+                Matcher.quoteReplacement(checkout.toString()) + "/$1/target/classes"));
     }
 
     private Application with(List<String> properties) {
@@ -61,8 +82,12 @@ record SpringShop(String classPath) {
         Path template = ROOT.resolve("e2e/spring-shop");
         String pom = Files.readString(template.resolve("pom.xml"));
         Files.writeString(project.resolve("pom.xml"), pom.replace("BOOT", boot).replace("<!-- STORE -->", store));
-        Files.createDirectories(project.resolve(SOURCE).getParent());
-        Files.copy(template.resolve(SOURCE), project.resolve(SOURCE));
+        Path sources = Files.createDirectories(project.resolve(SOURCES));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(template.resolve(SOURCES))) {
+            for (Path file : files) {
+                Files.copy(file, sources.resolve(file.getFileName()));
+            }
+        }
 
         List<String> maven = List.of(
                 ROOT.resolve("mvnw").toString(),
