@@ -41,7 +41,8 @@ class Client {
   }
 
   /** Fails unless a node responds, and its store takes patches. */
-  async check(deadline) {
+  async check() {
+    const deadline = performance.now() + this.#timeout;
     const isResult = ({ status, json }) => status === 200 && json?.settings?.conflictResolution;
     const { json } = await this.#send({ method: 'GET', path: '/v1/store', isResult }, deadline);
     if (json.settings.conflictResolution === 'LastWriteWins') throw new StatorError(LAST_WRITE_WINS);
@@ -93,11 +94,12 @@ class Client {
   async #send(request, deadline) {
     const begun = performance.now();
     const end = () => (this.#pool.isDown ? Math.min(deadline, begun + this.#timeout / 4) : deadline);
+    // An attempt without time to finish would only cost a connection, and under overload every attempt would be one.
+    const lastStart = deadline - this.#timeout / 10;
     let failure, cause;
-    for (let attempt = 1; attempt <= ATTEMPTS_MAX && performance.now() < end(); attempt++) {
-      // An attempt that left the queue with no time to spare would only cost a connection.
-      const turn = { deadline: deadline - this.#timeout / 10, isRetry: attempt > 1 };
-      const response = await this.#pool.run((endpoint) => this.#attempt(endpoint, request, attempt, end()), turn);
+    for (let attempt = 1; attempt <= ATTEMPTS_MAX && performance.now() < Math.min(lastStart, end()); attempt++) {
+      const turn = { deadline: lastStart, isRetry: attempt > 1 };
+      const response = await this.#pool.run((endpoint) => this.#attempt(endpoint, request, turn, end()), turn);
       if (!response) {
         failure ??= this.#pool.isDown ? ' at once, since the store is down' : ': no connection was free in time';
         break;
@@ -112,7 +114,7 @@ class Client {
       [failure, cause] = [`, last at ${reason}`, response.error];
       if (attempt >= this.#pool.size) {
         const pause = 1000 * Number(response.headers?.['retry-after']) || randomInt(Math.min(10 << attempt, 500));
-        if (this.#pool.isDown || performance.now() + pause >= deadline) break;
+        if (this.#pool.isDown || performance.now() + pause >= lastStart) break;
         await sleep(pause);
       }
     }
@@ -122,11 +124,12 @@ class Client {
   }
 
   /** The attempt's share of the timeout begins here, after its wait for a connection. */
-  async #attempt(endpoint, request, attempt, deadline) {
+  async #attempt(endpoint, request, { isRetry }, deadline) {
     const share = (divisor) => Math.min(this.#timeout / divisor, NODE_TIMEOUT_MILLIS_MAX);
-    const millis = Math.ceil(Math.max(1, Math.min(share(attempt === 1 ? 4 : 2), deadline - performance.now())));
+    const millis = Math.ceil(Math.max(1, Math.min(share(isRetry ? 2 : 4), deadline - performance.now())));
     const headers = { ...this.#headers, ...request.headers };
-    const outcome = await endpoint.exchange({ ...request, headers }, { millis, isShortened: millis < share(5) });
+    const isShortened = millis < share(5);
+    const outcome = await endpoint.exchange({ ...request, headers }, { millis, isShortened, isRetry });
     const response = { ...outcome, url: endpoint.url, json: outcome.body && jsonOf(outcome.body) };
     if (request.isResult(response) || isRefusal(response)) {
       this.#lastResult = performance.now();

@@ -4,7 +4,7 @@ const https = require('node:https');
 const { buffer } = require('node:stream/consumers');
 
 const CONNECTIONS_MAX = 32;
-const PROBE_HANDSHAKE_MILLIS = 1_000;
+const HASTY_HANDSHAKE_MILLIS = 1_000;
 
 /**
  * Holds the connections to one address, which may lead to several nodes.
@@ -20,7 +20,7 @@ class Endpoint {
   failed = -Infinity;
   isSuspect = false;
   #isProbing = false;
-  #probes = 0;
+  #failedProbes = 0;
   #trust;
   #agent;
 
@@ -37,19 +37,21 @@ class Endpoint {
    * Resolves with `{ status, headers, body }` or `{ error }`. An attempt that `isShortened` by its call's deadline says
    * nothing about the endpoint when its time is up.
    */
-  async exchange(request, { millis, isShortened }) {
+  async exchange(request, { millis, isShortened, isRetry }) {
     const isProbe = this.isSuspect;
     this.active++;
     if (isProbe) this.#isProbing = true;
-    // A new connection may reach another node, so a probe gives up a handshake early. Every fourth allows a slow one.
-    const isHasty = isProbe && ++this.#probes % 4 !== 0;
+    // The next connection may reach another node, so after a failure a slow handshake is given up early. Every fourth
+    // probe waits for it, since the network itself may be slow.
+    const isHasty = (isProbe || isRetry) && this.#failedProbes % 4 !== 3;
     try {
-      const response = await this.#request(request, millis, isHasty ? PROBE_HANDSHAKE_MILLIS : Infinity);
+      const response = await this.#request(request, millis, isHasty ? HASTY_HANDSHAKE_MILLIS : Infinity);
       this.isSuspect = false;
-      this.#probes = 0;
+      this.#failedProbes = 0;
       return response;
     } catch (error) {
       if (!(isShortened && error.millis === millis)) {
+        if (isProbe) this.#failedProbes++;
         this.isSuspect = true;
         this.failed = performance.now();
         this.#closeIdleConnections();

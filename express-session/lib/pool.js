@@ -45,7 +45,7 @@ class Pool {
   run(attempt, { deadline, isRetry }) {
     return new Promise((resolve) => {
       const place = this.#queue.findLastIndex((other) => other.deadline <= deadline) + 1;
-      this.#queue.splice(place, 0, { attempt, deadline, isRetry, resolve, mayBeLate: this.#queue.length === 0 });
+      this.#queue.splice(place, 0, { attempt, deadline, isRetry, resolve });
       if (place === 0) this.#dispatch();
     });
   }
@@ -55,9 +55,8 @@ class Pool {
     while (this.#queue.length > 0) {
       const next = this.#queue[0];
       const now = performance.now();
-      const endpoint = (now < next.deadline || next.mayBeLate) && this.#choose(next.isRetry, now);
+      const endpoint = now < next.deadline && this.#choose(next.isRetry, now);
       const patience = Math.min(next.deadline, this.isDown ? this.#lastBegun + AWAIT_PROBE_MILLIS : Infinity) - now;
-      next.mayBeLate = false;
       if (!endpoint && patience > 0) {
         this.#timer = setTimeout(() => this.#dispatch(), Math.min(patience, DOWN_MILLIS));
         return;

@@ -10,12 +10,13 @@ const holds = new WeakMap();
  * headers. So the next request could reach another instance before the save reaches the store. The bytes wait in the
  * socket, and the application sees the response as sent. The middle of a streamed body never waits.
  *
- * `writes()` returns the promises of the writes in progress, which never reject. `beforeStreaming()` may begin one when
- * the headers are written before the end, since express-session saves only at the end.
+ * express-session saves only at the end. So if the headers come earlier, `saveEarly()` may begin a write, and return
+ * a function to call at the end. `writes()` returns the promises of the writes in progress, which never reject.
  */
-function awaitWrites(response, { writes, beforeStreaming }) {
+function awaitWrites(response, { writes, saveEarly }) {
   const { writeHead, end } = response;
   let isEnding = false;
+  let saveAgain;
 
   function held(send) {
     const release = hold(response);
@@ -32,13 +33,18 @@ function awaitWrites(response, { writes, beforeStreaming }) {
     if (isEnding) return writeHead.apply(this, values);
     return held(() => {
       const result = writeHead.apply(this, values);
-      beforeStreaming();
+      saveAgain = saveEarly();
       return result;
     });
   };
   response.end = function (...values) {
+    if (isEnding) return end.apply(this, values);
     isEnding = true;
-    return held(() => end.apply(this, values));
+    return held(() => {
+      const result = end.apply(this, values);
+      saveAgain?.();
+      return result;
+    });
   };
 }
 

@@ -41,9 +41,10 @@ class UserIndex {
 
   /** `userOf` always gets the session as it is stored, so that a save and a lookup agree about its user. */
   userIn(fields) {
+    const session = sessionOf(fields);
     let user;
     try {
-      user = this.#userOf?.(sessionOf(fields));
+      user = this.#userOf(session);
     } catch (cause) {
       throw new StatorError(`userOf must accept every session, and has thrown: ${cause?.message}`, { cause });
     }
@@ -52,10 +53,10 @@ class UserIndex {
 
   /** Adds an entry if the session needs one after these changes, and then returns its new field `indexed`. */
   async cover(hash, { known, changes, ttlSeconds }, deadline) {
-    const user = this.#userOf && this.userIn(patched(known, changes));
+    const now = Date.now();
+    const user = this.#userOf && this.userIn(patched(known, { ...changes, accessed: now }));
     if (user === undefined) return undefined;
     const root = this.#prefix + hashOf(user);
-    const now = Date.now();
     const entry = entryIn(known);
     if (entry?.key.startsWith(root) && now + 1000 * ttlSeconds <= Number(entry.name.split('/')[1])) return undefined;
 
@@ -105,7 +106,7 @@ class UserIndex {
 
 /** An entry that a slow request has left after a logout is ignored, since the logout may have removed it. */
 function entryIn({ created, indexed }) {
-  return created !== undefined && indexed !== undefined ? JSON.parse(indexed) : undefined;
+  return created !== undefined && typeof indexed === 'string' ? JSON.parse(indexed) : undefined;
 }
 
 /** A value such as an ObjectId counts as its JSON, which is all that a stored session keeps of it. */
