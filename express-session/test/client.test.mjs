@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
 import { StatorStore } from 'stator-express-session';
-import { call, newStore, startProxy } from './fixtures.mjs';
+import { call, never, newStore, startProxy } from './fixtures.mjs';
 
 const session = () => ({ cookie: {}, user: 'ada' });
-const never = () => new Promise(() => {});
 
 test('CommonJS gets the same class', () => {
   assert.equal(createRequire(import.meta.url)('stator-express-session').StatorStore, StatorStore);

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import express from 'express';
 import session from 'express-session';
@@ -15,12 +16,37 @@ import { StatorStore } from 'stator-express-session';
 
 const TIMEOUT = 60_000; // for a busy machine
 const storeCa = readFileSync(process.env.STORE_CA);
-const proxyPem = execFileSync('openssl', [
-  ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=proxy'.split(' '),
-  ...['-addext', 'subjectAltName=IP:127.0.0.1'],
-], { stdio: 'pipe' });
+const proxyPem = newPem();
 
 passport.serializeUser((name, done) => done(null, name));
+
+/** Returns a key and its self-signed certificate. */
+export function newPem() {
+  return execFileSync('openssl', [
+    ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout -'.split(' '),
+    ...['-subj', `/CN=${randomUUID()}`, '-addext', 'subjectAltName=IP:127.0.0.1'],
+  ], { stdio: 'pipe' });
+}
+
+export const never = () => new Promise(() => {});
+
+/** Returns a promise, and the function that resolves it. */
+export function newPause() {
+  let resume;
+  return { paused: new Promise((resolve) => (resume = resolve)), resume };
+}
+
+/** Waits until a condition holds. The timeout of the test ends the wait. */
+export async function until(condition) {
+  while (!(await condition())) await sleep(10);
+}
+
+/** Stops the clock of the application, and returns a function that moves it. The clocks of the nodes go on. */
+export function stopClock(test) {
+  let now = Date.now();
+  test.mock.method(Date, 'now', () => now);
+  return (millis) => (now += millis);
+}
 
 /** Calls a method that takes a callback. */
 export const call = (object, method, ...values) => promisify(object[method]).apply(object, values);
@@ -40,7 +66,7 @@ export async function askNode(method, path, headers, body) {
   return { status: response.statusCode, headers: response.headers, body: await text(response) };
 }
 
-async function listen(test, server) {
+export async function listen(test, server) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   test.after(() => server.close().closeAllConnections());
   return `127.0.0.1:${server.address().port}`;
@@ -51,15 +77,17 @@ async function listen(test, server) {
  * function that forwards it, and returns a response, or nothing to break the connection.
  */
 export async function startProxy(test) {
-  const proxy = { requests: [], answer: (request, forward) => forward() };
+  const proxy = { requests: [], connections: 0, answer: (request, forward) => forward() };
   const server = https.createServer({ key: proxyPem, cert: proxyPem }, async (incoming, outgoing) => {
     const { method, url, headers: { host, ...headers } } = incoming;
-    const request = { method, url, headers, body: await text(incoming) };
+    const request = { method, url, headers, body: await text(incoming), socket: incoming.socket };
     proxy.requests.push(request);
     const response = await proxy.answer(request, () => askNode(method, request.url, headers, request.body));
     if (response) outgoing.writeHead(response.status, response.headers).end(response.body);
     else outgoing.destroy();
   });
+  server.keepAliveTimeout = 0;
+  proxy.server = server.on('connection', () => proxy.connections++);
   proxy.options = { endpoints: await listen(test, server), ca: proxyPem };
   proxy.patches = () => proxy.requests.filter(({ method }) => method === 'PATCH');
   return proxy;

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
-import { askNode, call, keyOf, newStore, startBrowser, startProxy } from './fixtures.mjs';
+import { askNode, call, keyOf, newStore, startBrowser, startProxy, stopClock } from './fixtures.mjs';
 
 const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
@@ -11,13 +12,6 @@ const set = (values) => ({ session }) => void Object.assign(session, values);
 const setMaxAge = (maxAge) => ({ session }) => void (session.cookie.maxAge = maxAge);
 const logOut = ({ session }) => call(session, 'destroy');
 const fieldsOf = (patch) => Object.keys(JSON.parse(patch.body)).sort();
-
-/** Stops the clock of the application, and returns a function that moves it. The clocks of the nodes go on. */
-function stopClock(t) {
-  let now = Date.now();
-  t.mock.method(Date, 'now', () => now);
-  return (millis) => (now += millis);
-}
 
 for (const resave of [false, true]) {
   for (const others of [false, true]) {
@@ -293,4 +287,87 @@ test("another application's value is an error", async () => {
   await askNode('PUT', `/v1/keys/${keyOf('taken/', 'id')}`, {}, 'milk');
 
   await assert.rejects(call(newStore({ prefix: 'taken/' }), 'get', 'id'), /no session; use another prefix/);
+});
+
+test('a call without a callback returns a promise, and one with a callback returns nothing', async () => {
+  const prefix = `${randomUUID()}/`;
+  const [store, other] = [newStore({ prefix }), newStore({ prefix })];
+
+  await store.set('id', { cookie: {}, user: 'ada' });
+  await store.touch('id', { cookie: { maxAge: MINUTE } });
+  assert.equal((await other.get('id')).cookie.originalMaxAge, MINUTE);
+  assert.equal((await other.load('id')).user, 'ada');
+  await store.destroy('id');
+
+  assert.equal(await other.get('id'), null);
+  assert.equal(store.get('id', nothing), undefined);
+});
+
+test('a failed call rejects if it is awaited, and is no unhandled rejection otherwise', async (t) => {
+  const proxy = await startProxy(t);
+  proxy.answer = () => ({ status: 401 });
+  const store = newStore({ ...proxy.options, userOf: ({ user }) => user });
+  const calls = [
+    ...['check', 'all', 'length', 'clear'].map((method) => () => store[method]()),
+    ...['get', 'load', 'destroy', 'destroyAllOf'].map((method) => () => store[method]('id')),
+    ...['set', 'touch'].map((method) => () => store[method]('id', { cookie: {} })),
+  ];
+
+  for (const begin of calls) begin();
+
+  for (const begin of calls) await assert.rejects(begin(), /refused.*401/);
+});
+
+test('all, length and clear take the live sessions of their own prefix from every page', async (t) => {
+  const pass = stopClock(t);
+  const proxy = await startProxy(t);
+  proxy.answer = (request, forward) => {
+    if (request.url.includes('prefix=')) request.url += '&limit=2';
+    return forward();
+  };
+  const prefix = `${randomUUID()} ü+&/`;
+  const store = newStore({ ...proxy.options, prefix, userOf: ({ user }) => user });
+  const longer = [newStore({ prefix: `${prefix}a` }), newStore({ prefix: `${prefix}user:` })];
+  for (const other of longer) await other.set('id', { cookie: {} });
+  for (const user of ['a', 'b', 'c', 'd', 'gone']) await store.set(user, { cookie: {}, user });
+  await store.set('idle', { cookie: { maxAge: MINUTE } });
+  await askNode('PUT', `/v1/keys?key=${encodeURIComponent(keyOf(prefix, 'plain'))}`, {}, 'milk');
+  const slow = [await store.load('gone'), await store.load('idle')];
+  await store.destroy('gone');
+  await call(Object.assign(slow[0], { late: 1 }), 'save');
+  pass(2 * MINUTE);
+
+  assert.deepEqual((await store.all()).map(({ user }) => user).sort(), ['a', 'b', 'c', 'd']);
+  assert.equal(await call(store, 'length'), 4);
+  await store.clear();
+  await call(slow[1], 'save');
+
+  assert.deepEqual(await Promise.all([store, ...longer].map((each) => each.length())), [0, 1, 1]);
+});
+
+test('a list that is cut off or incomplete is an error', async (t) => {
+  const proxy = await startProxy(t);
+  const store = newStore(proxy.options);
+
+  proxy.answer = () => ({ status: 200, headers: { 'stator-page-bytes': '9', 'retry-after': '3600' }, body: '' });
+  await assert.rejects(store.length(), /GET failed/);
+  proxy.answer = () => ({ status: 200, headers: { 'stator-page-bytes': '0', 'stator-incomplete': 'cart-std-1' } });
+  await assert.rejects(store.clear(), /incomplete.*cart-std-1/);
+});
+
+test('a framework that copies sessions gets one warning, and express-session and jobs get none', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', nothing);
+  const store = newStore();
+  const visit = await startBrowser(t, { store });
+  await visit((request) => call(request, 'login', 'ada'));
+  const id = await visit(({ session }) => (session.cart = session.id));
+  await store.set(id, Object.assign(await store.get(id), { job: 1 }));
+  await store.set(id, { ...(await store.get(id)), job: 2 });
+  assert.equal(mock.callCount(), 0);
+
+  class ForeignSession {}
+  for (let i = 0; i < 2; i++) await store.set(id, Object.assign(new ForeignSession(), await store.get(id)));
+
+  assert.equal(mock.callCount(), 1);
+  assert.match(mock.calls[0].arguments[0], /does not call createSession.*undo a logout/);
 });
