@@ -40,6 +40,10 @@ class Client {
     this.#timeout = timeout;
   }
 
+  get isDown() {
+    return this.#pool.isDown;
+  }
+
   /** Fails unless a node responds, and its store takes patches. */
   async check() {
     const deadline = performance.now() + this.#timeout;

@@ -1,7 +1,6 @@
 'use strict';
 
 const https = require('node:https');
-const { buffer } = require('node:stream/consumers');
 
 const CONNECTIONS_MAX = 32;
 const HASTY_HANDSHAKE_MILLIS = 1_000;
@@ -70,7 +69,9 @@ class Endpoint {
       const options = { method, headers: { ...headers, 'Stator-Timeout': `${millis}ms` }, agent: this.#currentAgent() };
       const outgoing = https.request(this.url + path, options, (response) => {
         const { statusCode: status, headers } = response;
-        buffer(response).then((body) => resolve({ status, headers, body }), reject);
+        const chunks = [];
+        response.on('data', (chunk) => chunks.push(chunk)).on('error', reject);
+        response.on('end', () => resolve({ status, headers, body: Buffer.concat(chunks) }));
       });
       const giveUp = (millis) => {
         reject(Object.assign(new Error(`no response within ${millis} ms`), { millis }));

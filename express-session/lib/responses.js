@@ -1,5 +1,7 @@
 'use strict';
 
+const AWAIT_END_MILLIS = 250;
+
 /** By socket: `{ count, uncork }` while responses hold it back. */
 const holds = new WeakMap();
 
@@ -12,11 +14,12 @@ const holds = new WeakMap();
  *
  * express-session saves only at the end. So if the headers come earlier, `saveEarly()` may begin a write, and return
  * a function to call at the end. `writes()` returns the promises of the writes in progress, which never reject.
+ * Returns a function that tells whether the response has begun to end.
  */
 function awaitWrites(response, { writes, saveEarly }) {
   const { writeHead, end } = response;
   let isEnding = false;
-  let saveAgain;
+  let saveAgain, onEnd;
 
   function held(send) {
     const release = hold(response);
@@ -34,6 +37,11 @@ function awaitWrites(response, { writes, saveEarly }) {
     return held(() => {
       const result = writeHead.apply(this, values);
       saveAgain = saveEarly();
+      // With `unset: 'destroy'` the end deletes this session, and a file may be complete before that.
+      if (response.req.session === null) {
+        const ended = new Promise((resolve) => setTimeout((onEnd = resolve), AWAIT_END_MILLIS));
+        ended.then(hold(response));
+      }
       return result;
     });
   };
@@ -43,9 +51,11 @@ function awaitWrites(response, { writes, saveEarly }) {
     return held(() => {
       const result = end.apply(this, values);
       saveAgain?.();
+      onEnd?.();
       return result;
     });
   };
+  return () => isEnding;
 }
 
 /** Returns the HTTP/1 response to a request, if it has one. Express sets `res`, and Connect and Node.js do not. */

@@ -16,7 +16,7 @@ const DAY = 86_400_000;
 class StatorStore extends Store {
   #client;
   #sessions;
-  /** By request: the hashes of the session IDs that it has had. */
+  /** By request: the `hashes` of the session IDs that it has had, `isEnding()`, and the `failure` of a write. */
   #requests = new WeakMap();
   #hasWarned = false;
 
@@ -62,12 +62,14 @@ class StatorStore extends Store {
   }
 
   set(id, session, callback) {
-    return report(callback, () => this.#sessions.save(hashOfId(id), session));
+    const save = () => this.#sessions.save(hashOfId(id), session);
+    return report(callback, () => this.#writeFor(session.req, save));
   }
 
   /** express-session also calls this, and not `set`, if only the cookie has changed. */
   touch(id, session, callback) {
-    return report(callback, () => this.#sessions.save(hashOfId(id), session, { isTouch: true }));
+    const save = () => this.#sessions.save(hashOfId(id), session, { isTouch: true });
+    return report(callback, () => this.#writeFor(session.req, save));
   }
 
   destroy(id, callback) {
@@ -75,7 +77,7 @@ class StatorStore extends Store {
   }
 
   regenerate(request, callback) {
-    return report(callback, () => promisify(super.regenerate).call(this, request));
+    return report(callback, () => this.#writeFor(request, () => promisify(super.regenerate).call(this, request)));
   }
 
   all(callback) {
@@ -108,13 +110,26 @@ class StatorStore extends Store {
     const response = responseOf(request);
     if (!response || typeof request.sessionID !== 'string') return;
     if (!this.#requests.has(request)) {
-      this.#requests.set(request, new Set());
-      awaitWrites(response, {
-        writes: () => [...this.#requests.get(request)].flatMap((hash) => this.#sessions.writesOf(hash) ?? []),
+      const hashes = new Set();
+      const isEnding = awaitWrites(response, {
+        writes: () => [...hashes].flatMap((hash) => this.#sessions.writesOf(hash) ?? []),
         saveEarly: () => this.#saveEarly(request, response),
       });
+      this.#requests.set(request, { hashes, isEnding });
     }
-    this.#requests.get(request).add(hashOf(request.sessionID));
+    this.#requests.get(request).hashes.add(hashOf(request.sessionID));
+  }
+
+  /** A request that has found the store down does not wait for it again in the save at the end of its response. */
+  async #writeFor(request, write) {
+    const state = this.#requests.get(request) ?? {};
+    if (state.failure && state.isEnding() && this.#client.isDown) throw state.failure;
+    try {
+      await write();
+    } catch (error) {
+      state.failure = error;
+      throw error;
+    }
   }
 
   /**

@@ -112,6 +112,19 @@ for (const [name, change, options] of [
   });
 }
 
+test('a body that is complete before its end does not overtake the delete of an unset session', async (t) => {
+  const application = await start(t, undefined, { unset: 'destroy' });
+  await application.writesBefore(changeAnd(ANSWERS.json));
+
+  const writes = await application.writesBefore((request, response) => {
+    request.session = null;
+    response.set('Content-Length', 3).write('bye');
+    setImmediate(() => response.end());
+  });
+
+  assert.equal(writes, 1);
+});
+
 test('a stream flows while it is open, and a change that it undoes is not kept', async (t) => {
   const application = await start(t);
   await application.writesBefore(changeAnd(ANSWERS.json));
@@ -164,6 +177,21 @@ test('a failed save leaves no response hanging, and reaches the error handler', 
   }
 
   await until(() => errors.length === Object.keys(ANSWERS).length);
+});
+
+test('a request whose save has found the store down does not wait again at its end', async (t) => {
+  const application = await start(t);
+  await application.writesBefore(changeAnd(ANSWERS.json));
+  let now = performance.now();
+  t.mock.method(performance, 'now', () => now);
+  application.proxy.answer = ({ method }, forward) => (method === 'GET' ? forward() : void (now += MINUTE));
+  application.proxy.requests.length = 0;
+
+  const response = await application.send(({ session }, response) => {
+    Object.assign(session, { user: 'ada' }).save((error) => response.sendStatus(error ? 503 : 200));
+  });
+
+  assert.deepEqual([response.statusCode, application.proxy.patches().length], [503, 1]);
 });
 
 test('pipelined responses all arrive', async (t) => {
