@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * connection, sends the request and waits for the answer. All methods run on one loop.
  *
  * <p>One timer runs: first for the time of one attempt, then, if the attempt continues, until shortly after the
- * deadline. A write tells the node when that timer is due, since a proxy may hide that the client has given up.
+ * deadline. It begins anew when the request is sent, since the wait for a connection says nothing of the node. A write
+ * tells the node when that timer is due, since a proxy may hide that the client has given up.
  */
 final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     /** The default timeout of a node. The client sends a header only for another one. */
@@ -118,11 +119,25 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         }
         tried.add(node);
         path = query.path();
-        long lastWait = Attempts.lastWait(remaining());
+        startTimer();
+        nodes.to(node).acquire(this);
+    }
+
+    private void startTimer() {
+        stopTimer();
         boolean needsAllTime = isWrite() && attempts.isLastChance(); // a deadline that is sent cannot be extended
         long usualWait = Attempts.firstWait(timeoutNanos) * (isBatch() || attempts.hasAbandonedOne() ? 2 : 1);
-        wakeAfter(needsAllTime ? lastWait : Math.min(lastWait, usualWait));
-        nodes.to(node).acquire(this);
+        wakeAfter(needsAllTime ? lastWait() : Math.min(lastWait(), usualWait));
+    }
+
+    /** A request leaves the queue at its deadline. If it were sent later, the node would have no time to answer. */
+    private long lastWait() {
+        return isQueued() ? remaining() : Attempts.lastWait(remaining());
+    }
+
+    /** Returns whether the request waits for a connection to a node that has some. */
+    private boolean isQueued() {
+        return connection == null && nodes.to(node).isServing();
     }
 
     /** Ends the attempt if its endpoint is held back; after a moment, so that a caller's loop does not spin. */
@@ -154,6 +169,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
             return;
         }
         connection = lent;
+        startTimer();
         lent.exchange().send(lent.context(), request(), this);
     }
 
@@ -236,9 +252,9 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         if (used != null) {
             nodes.avoid(node);
         }
-        boolean isWorthWaiting = used == null && nodes.to(node).isServing();
+        boolean isWorthWaiting = isQueued();
         if (!isOver && (isWorthWaiting || !attempts.mayAbandon(now))) {
-            wakeAfter(Attempts.lastWait(remaining()));
+            wakeAfter(lastWait());
             return;
         }
         String reason = "no answer in " + (now - roundBegun) / 1_000_000 + " ms";

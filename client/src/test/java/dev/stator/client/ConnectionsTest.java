@@ -99,6 +99,37 @@ class ConnectionsTest {
     }
 
     @Test
+    void waitForAConnectionIsNoFailureOfTheNodeAndEndsAtTheDeadline() throws Exception {
+        Semaphore begun = new Semaphore(0);
+        Semaphore arrived = new Semaphore(0);
+        Semaphore answers = new Semaphore(0);
+        opened.add(() -> answers.release(100));
+        FakeNode node = opened.add(FakeNode.answering((exchange, asked) -> {
+            arrived.release();
+            answers.acquireUninterruptibly();
+            FakeNode.value("milk").answer(exchange, asked);
+        }));
+        StatorClient client = opened.client(ClientConfig.of(List.of(node.address()), FakeNode.caPem())
+                .withConnectionsPerNode(1)
+                .withBearerToken(() -> {
+                    begun.release(); // each attempt asks for the token
+                    return "token";
+                }));
+        var reads = Stream.generate(() -> client.get(KEY)).limit(6).toList();
+        begun.acquire(6);
+
+        for (int i = 0; i < 5; i++) { // five answers of 1 s each use up the timeout of 5 s
+            arrived.acquire();
+            opened.clock().advance(Duration.ofSeconds(1));
+            answers.release();
+            assertThat(reads.get(i).get()).isInstanceOf(ReadResult.Found.class);
+        }
+
+        assertThat(reads.get(5).get()).isInstanceOf(ReadResult.Failed.class);
+        assertThat(node.asked()).hasSize(5);
+    }
+
+    @Test
     void nextAddressOfANameIsTriedWhenOneRefuses() throws Exception {
         FakeNode node = opened.add(FakeNode.answering(FakeNode.value("milk")));
 
