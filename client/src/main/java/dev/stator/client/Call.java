@@ -51,6 +51,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     private NodeConnections.@Nullable Connection connection;
     private @Nullable Future<?> timer;
     private long timerDue;
+    private long sentAt;
     private volatile boolean isDone;
 
     /** @param done called once, on the loop, with {@link Verdict.Take} or {@link Verdict.GiveUp} */
@@ -169,6 +170,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
             return;
         }
         connection = lent;
+        sentAt = clock.nanos();
         startTimer();
         lent.exchange().send(lent.context(), request(), this);
     }
@@ -269,6 +271,7 @@ final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
         connection = null;
         used.exchange().abandon(used.context());
         nodes.lost(node, reason);
+        nodes.closeUnusedSince(sentAt);
         decide(new Attempt.Slow(node + ": " + reason));
     }
 

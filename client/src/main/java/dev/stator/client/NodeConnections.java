@@ -35,10 +35,12 @@ final class NodeConnections {
     /** One connection, used by one waiter at a time. */
     record Connection(Channel channel, ChannelHandlerContext context, Exchange exchange) {}
 
+    private record Idle(Connection connection, long sinceNanos) {}
+
     private final Address node;
     private final ConnectionAttempt.ConnectionSetup setup;
     private final int max;
-    private final Deque<Connection> idle = new ArrayDeque<>();
+    private final Deque<Idle> idle = new ArrayDeque<>();
     private final Deque<Waiter> line = new ArrayDeque<>();
     private final List<Channel> open = new ArrayList<>();
     private final List<ConnectionAttempt> connecting = new ArrayList<>();
@@ -53,7 +55,8 @@ final class NodeConnections {
     }
 
     void acquire(Waiter waiter) {
-        for (Connection connection = idle.pollLast(); connection != null; connection = idle.pollLast()) {
+        while (!idle.isEmpty()) {
+            Connection connection = idle.removeLast().connection();
             if (connection.channel().isActive()) {
                 waiter.ready(connection);
                 return;
@@ -89,7 +92,7 @@ final class NodeConnections {
         if (next != null) {
             next.ready(connection);
         } else {
-            idle.addLast(connection);
+            idle.addLast(new Idle(connection, setup.clock().nanos()));
         }
     }
 
@@ -98,9 +101,14 @@ final class NodeConnections {
      * machine, and each would cost a request the time of one attempt.
      */
     void closeIdle() {
-        List<Connection> unused = List.copyOf(idle);
-        idle.clear();
-        unused.forEach(connection -> connection.channel().close());
+        closeIdleSince(setup.clock().nanos());
+    }
+
+    /** Closes the connections that no request has used after this time. */
+    void closeIdleSince(long nanos) {
+        while (!idle.isEmpty() && idle.getFirst().sinceNanos() - nanos <= 0) {
+            var unused = idle.removeFirst().connection().channel().close();
+        }
     }
 
     void close() {
@@ -157,7 +165,7 @@ final class NodeConnections {
         open.add(channel);
         var unused = channel.closeFuture().addListener(closed -> {
             open.remove(channel);
-            idle.removeIf(connection -> connection.channel() == channel);
+            idle.removeIf(one -> one.connection().channel() == channel);
             if (needsConnection()) { // a node may close a connection after its answer
                 connect();
             }

@@ -78,6 +78,14 @@ final class Nodes {
     }
 
     /**
+     * Closes the connections to all nodes that were not used since a request without an answer was sent. A firewall may
+     * have dropped them all, and the next attempts would wait on them in turn. Connections in steady use stay.
+     */
+    void closeUnusedSince(long nanos) {
+        connections.values().forEach(pool -> pool.closeIdleSince(nanos));
+    }
+
+    /**
      * Prefers other nodes for a while. A node that is cut off from its store passes every probe, and its share of the
      * requests may be more than the {@link RetryBudget} can send elsewhere.
      */

@@ -11,12 +11,15 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,6 +99,32 @@ class ConnectionsTest {
         }
 
         assertThat(relay.heldMessages()).isLessThan(2);
+    }
+
+    @Test
+    void deadConnectionsToAllNodesCostOneAttempt() throws Exception {
+        Semaphore unanswered = new Semaphore(0);
+        List<Address> nodes = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            Set<InetSocketAddress> used = ConcurrentHashMap.newKeySet();
+            FakeNode.Script oncePerConnection = (exchange, asked) -> (used.add(exchange.getRemoteAddress())
+                            ? FakeNode.value("milk")
+                            : FakeNode.silent(unanswered))
+                    .answer(exchange, asked);
+            nodes.add(opened.add(FakeNode.answering(oncePerConnection)).address());
+        }
+        StatorClient client =
+                opened.client(ClientConfig.of(nodes, FakeNode.caPem()).withoutRing());
+        for (int i = 0; i < nodes.size(); i++) { // the endpoints take turns
+            assertThat(client.blocking().get(KEY)).isInstanceOf(ReadResult.Found.class);
+        }
+
+        CompletableFuture<ReadResult> read = client.get(KEY);
+        unanswered.acquire();
+        opened.clock().advance(Duration.ofSeconds(2));
+
+        assertThat(read.get()).isInstanceOf(ReadResult.Found.class);
+        assertThat(unanswered.availablePermits()).isZero();
     }
 
     @Test
