@@ -3,10 +3,10 @@ import { mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { never, newPause, newPem, newStore, startProxy, until } from './fixtures.mjs';
+import { call, never, newPause, newPem, newStore, startProxy, until } from './fixtures.mjs';
 
 const missing = () => ({ status: 404, headers: { 'stator-context': 'AQ' } });
-const reads = (store, count) => Array.from({ length: count }, (_, i) => store.get(`id-${i}`));
+const reads = (store, count) => Array.from({ length: count }, (_, i) => call(store, 'get', `id-${i}`));
 const certificateOf = (pem) => String(pem).slice(String(pem).indexOf('-----BEGIN CERTIFICATE'));
 
 /** Stops the clock of deadlines, so that a busy machine ends no call. Attempts still time out. */
@@ -69,7 +69,7 @@ test('a timeout discards the idle connections of its endpoint', async (t) => {
   const dead = new Set(proxy.requests.splice(0).map(({ socket }) => socket));
   proxy.answer = ({ socket }) => (dead.has(socket) ? never() : missing());
 
-  for (let i = 0; i < 8; i++) await store.get('id');
+  for (let i = 0; i < 8; i++) await call(store, 'get', 'id');
 
   assert.ok(proxy.requests.filter(({ socket }) => dead.has(socket)).length <= 1);
 });
@@ -79,7 +79,7 @@ test('one request at a time probes an endpoint that has failed', async (t) => {
   const store = newStore(proxy.options);
   const { paused, resume } = newPause();
   proxy.answer = () => (proxy.requests.length === 1 ? undefined : paused.then(missing));
-  const probe = store.get('id');
+  const probe = call(store, 'get', 'id');
   await until(() => proxy.requests.length === 2);
   const connections = proxy.connections;
 
@@ -100,9 +100,10 @@ test('while the store is down one call probes it and the others fail, until the 
   proxy.answer = () => paused.then(missing);
 
   const [probe, ...others] = reads(store, 100);
-  for (const other of others) await assert.rejects(other, /the store is down/);
+  const probed = probe.catch(() => store.get('id')); // a busy machine may end the probe's handshake
+  await Promise.all(others.map((other) => assert.rejects(other, /the store is down/)));
   resume();
-  await probe.catch(() => store.get('id')); // a busy machine may have ended the probe's handshake
+  await probed;
 
   await Promise.all(reads(store, 100));
 });

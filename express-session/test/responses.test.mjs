@@ -191,6 +191,7 @@ test('a request whose save has found the store down does not wait again at its e
     Object.assign(session, { user: 'ada' }).save((error) => response.sendStatus(error ? 503 : 200));
   });
 
+  await text(response);
   assert.deepEqual([response.statusCode, application.proxy.patches().length], [503, 1]);
 });
 
