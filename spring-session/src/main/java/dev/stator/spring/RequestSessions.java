@@ -1,11 +1,15 @@
 package dev.stator.spring;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.session.SessionRepository;
+import org.springframework.session.web.http.CookieHttpSessionIdResolver;
 
 /**
  * The repository as Spring's filter sees it during one request, in all its dispatches and threads.
@@ -15,14 +19,23 @@ import org.springframework.session.SessionRepository;
  * store it fails at once, so that the request waits for one timeout.
  */
 final class RequestSessions implements SessionRepository<StatorSession> {
+    /** The resolver sets no cookie with the ID in this attribute. It would do so if a request has several cookies. */
+    private static final String KNOWN_TO_BROWSER =
+            CookieHttpSessionIdResolver.class.getName() + ".WRITTEN_SESSION_ID_ATTR";
+
+    private static final long DISPATCH_WAIT_MILLIS_MAX = 2_000;
+
+    /** Is held by the thread of the container while it runs the filter. */
+    final Lock dispatch = new ReentrantLock();
+
     private final StatorSessionRepository repository;
-    private final Consumer<String> onFound;
+    private final HttpServletRequest request;
     private final Map<String, Optional<StatorSession>> found = new ConcurrentHashMap<>();
     private volatile @Nullable SessionStoreException failure;
 
-    RequestSessions(StatorSessionRepository repository, Consumer<String> onFound) {
+    RequestSessions(StatorSessionRepository repository, HttpServletRequest request) {
         this.repository = repository;
-        this.onFound = onFound;
+        this.request = request;
     }
 
     @Override
@@ -36,7 +49,7 @@ final class RequestSessions implements SessionRepository<StatorSession> {
             use(() -> {
                 Optional<StatorSession> session = Optional.ofNullable(repository.findById(id));
                 found.putIfAbsent(id, session);
-                session.ifPresent(present -> onFound.accept(id));
+                session.ifPresent(present -> request.setAttribute(KNOWN_TO_BROWSER, id));
             });
         }
         return found.getOrDefault(id, Optional.empty()).orElse(null);
@@ -44,6 +57,9 @@ final class RequestSessions implements SessionRepository<StatorSession> {
 
     @Override
     public void save(StatorSession session) {
+        if (!found.containsKey(session.getId()) && request.isAsyncStarted()) {
+            awaitEndOfDispatch();
+        }
         use(() -> repository.saveForRequest(session));
     }
 
@@ -52,6 +68,21 @@ final class RequestSessions implements SessionRepository<StatorSession> {
         found.replaceAll(
                 (requested, session) -> session.filter(kept -> !kept.getId().equals(id)));
         use(() -> repository.deleteById(id));
+    }
+
+    /**
+     * Lets the container's thread set the cookie of a new ID first. A thread that streams the response would otherwise
+     * take that cookie for written, and send the headers without it. The wait has a limit, since the container's thread
+     * may itself wait for that other thread.
+     */
+    private void awaitEndOfDispatch() {
+        try {
+            if (dispatch.tryLock(DISPATCH_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+                dispatch.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void use(Runnable call) {

@@ -10,7 +10,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
-import org.springframework.session.web.http.CookieHttpSessionIdResolver;
 import org.springframework.session.web.http.HttpSessionIdResolver;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 
@@ -21,11 +20,7 @@ import org.springframework.session.web.http.SessionRepositoryFilter;
 final class RequestSessionsFilter extends SessionRepositoryFilter<StatorSession> {
     static final String BEAN = "springSessionRepositoryFilter";
 
-    private static final String FILTER = RequestSessionsFilter.class.getName();
-
-    /** The resolver sets no cookie with the ID in this attribute. It would do so if a request has several cookies. */
-    private static final String KNOWN_TO_BROWSER =
-            CookieHttpSessionIdResolver.class.getName() + ".WRITTEN_SESSION_ID_ATTR";
+    private static final String SESSIONS = RequestSessions.class.getName();
 
     private final StatorSessionRepository repository;
     private final SpringHttpSessionConfiguration configuration;
@@ -59,22 +54,22 @@ final class RequestSessionsFilter extends SessionRepositoryFilter<StatorSession>
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        filterOf(request).doFilter(request, response, (wrappedRequest, wrappedResponse) -> {
-            request.setAttribute(SESSION_REPOSITORY_ATTR, repository); // the application must get fresh reads
-            chain.doFilter(wrappedRequest, wrappedResponse);
-        });
-    }
-
-    private SessionRepositoryFilter<?> filterOf(HttpServletRequest request) {
-        if (request.getAttribute(FILTER) instanceof SessionRepositoryFilter<?> ofEarlierDispatch) {
-            return ofEarlierDispatch;
-        }
-        SessionRepositoryFilter<?> filter = configuration.springSessionRepositoryFilter(
-                new RequestSessions(repository, id -> request.setAttribute(KNOWN_TO_BROWSER, id)));
+        RequestSessions sessions = request.getAttribute(SESSIONS) instanceof RequestSessions ofEarlierDispatch
+                ? ofEarlierDispatch
+                : new RequestSessions(repository, request);
+        request.setAttribute(SESSIONS, sessions);
+        SessionRepositoryFilter<?> filter = configuration.springSessionRepositoryFilter(sessions);
         if (resolver != null) {
             filter.setHttpSessionIdResolver(resolver);
         }
-        request.setAttribute(FILTER, filter);
-        return filter;
+        sessions.dispatch.lock();
+        try {
+            filter.doFilter(request, response, (wrappedRequest, wrappedResponse) -> {
+                request.setAttribute(SESSION_REPOSITORY_ATTR, repository); // the application must get fresh reads
+                chain.doFilter(wrappedRequest, wrappedResponse);
+            });
+        } finally {
+            sessions.dispatch.unlock();
+        }
     }
 }

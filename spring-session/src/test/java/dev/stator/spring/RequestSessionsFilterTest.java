@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -91,6 +94,32 @@ class RequestSessionsFilterTest {
         assertThat(Stream.of(response.getCookies()).map(Cookie::getValue))
                 .singleElement()
                 .isNotIn("", cookie(stored.getId()).getValue());
+    }
+
+    @Test
+    void threadThatStreamsLeavesTheFirstSaveAndItsCookieToTheDispatch() throws Exception {
+        request.setCookies();
+        request.setAsyncStarted(true);
+        AtomicReference<ServletResponse> streamed = new AtomicReference<>();
+        FutureTask<Integer> flush = new FutureTask<>(() -> {
+            streamed.get().flushBuffer();
+            return response.getCookies().length;
+        });
+        Thread streamer = new Thread(flush);
+
+        filter().doFilter(request, response, (handled, wrapped) -> {
+            ((HttpServletRequest) handled).getSession();
+            streamed.set(wrapped);
+            streamer.start();
+            while (streamer.isAlive() && streamer.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+            assertThat(streamer.isAlive())
+                    .as("the thread that streams has waited")
+                    .isTrue();
+        });
+
+        assertThat(flush.get()).isOne();
     }
 
     @Test
