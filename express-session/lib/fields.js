@@ -74,10 +74,26 @@ function changesOf(known, { cookie, maxIdle, attributes }, now) {
   return fields;
 }
 
-/** Returns the patch that makes these changes and renews the session, or undefined if none is due. */
-function patchOf(known, changes, maxIdle, now) {
-  if (Object.keys(changes).length === 0 && now < known.accessed + slack(maxIdle)) return undefined;
-  return { fields: { ...changes, accessed: now }, ttlSeconds: ttlSecondsOf(maxIdle) };
+/**
+ * Returns the time of access that a job's session stands for, or undefined if its save is an access. As with
+ * connect-redis, the cookie's `expires` says when such a session ends, so a job does not keep it alive by saving it.
+ */
+function accessOf({ cookie, req }, maxIdle) {
+  const expires = new Date(cookie?.expires ?? NaN).getTime();
+  return req?.headers || Number.isNaN(expires) ? undefined : expires - maxIdle;
+}
+
+/** Tells whether a job has set another time of access than the one that it has read. */
+function isAccessSet(known, { accessed }) {
+  return accessed !== undefined && !(Math.abs(accessed - known.accessed) < 1);
+}
+
+/** Returns the fields with which a save makes these changes and records its access, or undefined if none is due. */
+function patchOf(known, changes, wanted, now) {
+  const isChanged = Object.keys(changes).length > 0;
+  if (isAccessSet(known, wanted)) return { ...changes, accessed: wanted.accessed };
+  if (wanted.accessed !== undefined) return isChanged ? changes : undefined;
+  return isChanged || !(now < known.accessed + slack(wanted.maxIdle)) ? { ...changes, accessed: now } : undefined;
 }
 
 function patched(known, fields) {
@@ -85,6 +101,6 @@ function patched(known, fields) {
 }
 
 module.exports = {
-  attributeFields, changesOf, cookieFields, hashOf, isSession, patched, patchOf, sessionOf, ttlSecondsOf,
-  wasSession, TTL_SECONDS_MAX,
+  accessOf, attributeFields, changesOf, cookieFields, hashOf, isAccessSet, isSession, patched, patchOf, sessionOf,
+  ttlSecondsOf, wasSession, TTL_SECONDS_MAX,
 };

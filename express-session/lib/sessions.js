@@ -3,7 +3,8 @@
 const { randomUUID } = require('node:crypto');
 const { StatorError } = require('./client.js');
 const {
-  attributeFields, changesOf, cookieFields, isSession, patched, patchOf, sessionOf, ttlSecondsOf, wasSession,
+  accessOf, attributeFields, changesOf, cookieFields, isAccessSet, isSession, patched, patchOf, sessionOf, ttlSecondsOf,
+  wasSession,
 } = require('./fields.js');
 const { UserIndex } = require('./users.js');
 
@@ -74,11 +75,14 @@ class Sessions {
       const baseline = this.#baselines.get(session);
       if (baseline.unconfirmed) await this.#patch(baseline, baseline.unconfirmed, deadline);
       const known = baseline.fields;
-      const changes = changesOf(known, wanted, Date.now());
-      const ttlSeconds = ttlSecondsOf(wanted.maxIdle);
+      const now = Date.now();
+      const left = (wanted.accessed ?? now) + wanted.maxIdle - now;
+      if (left <= 0 && isAccessSet(known, wanted)) return void (await this.#delete(hash, deadline));
+      const changes = changesOf(known, wanted, now);
+      const ttlSeconds = ttlSecondsOf(Math.max(wanted.maxIdle, left));
       const indexed = await this.#users.cover(hash, { known, changes, ttlSeconds }, deadline);
-      const patch = patchOf(known, indexed ? { ...changes, indexed } : changes, wanted.maxIdle, Date.now());
-      if (patch) await this.#patch(baseline, { ...patch, writeId: randomUUID() }, deadline);
+      const fields = patchOf(known, indexed ? { ...changes, indexed } : changes, wanted, Date.now());
+      if (fields) await this.#patch(baseline, { fields, ttlSeconds, writeId: randomUUID() }, deadline);
     });
   }
 
@@ -117,8 +121,9 @@ class Sessions {
   }
 
   #wanted(session, isTouch) {
-    const attributes = isTouch ? undefined : attributeFields(session);
-    return { ...cookieFields(session, this.#maxIdle, Date.now()), attributes };
+    const cookie = cookieFields(session, this.#maxIdle, Date.now());
+    if (isTouch) return cookie;
+    return { ...cookie, attributes: attributeFields(session), accessed: accessOf(session, cookie.maxIdle) };
   }
 
   #sessionOf(baseline) {

@@ -202,6 +202,27 @@ test('a session that was found idle for too long is not renewed by a slow reques
   assert.deepEqual(await visit(attributes, cookie), {});
 });
 
+test("a job's save is no access, and the expires of its cookie says when the session ends", async (t) => {
+  const pass = stopClock(t);
+  const store = newStore();
+  const [kept, extended, ended] = [randomUUID(), randomUUID(), randomUUID()];
+  const cookie = (minutes) => ({ originalMaxAge: 30 * MINUTE, expires: new Date(Date.now() + minutes * MINUTE) });
+  const change = async (id, values) => store.set(id, Object.assign(await store.get(id), values));
+  for (const id of [kept, extended, ended]) await store.set(id, { cookie: cookie(30) });
+  pass(20 * MINUTE);
+
+  await change(kept, { report: 'ready' });
+  await change(extended, { cookie: cookie(60) });
+  await change(ended, { cookie: cookie(0) });
+
+  assert.equal(await store.get(ended), null);
+  assert.equal((await store.get(kept)).report, 'ready');
+  pass(11 * MINUTE);
+  assert.equal(await store.get(kept), null);
+  pass(48 * MINUTE);
+  assert.notEqual(await store.get(extended), null);
+});
+
 test('a raised maxAge holds for all fields, also for those of a slow request', async (t) => {
   const prefix = `raised-${process.pid}-${Date.now()}/`;
   const visit = await startBrowser(t, { store: newStore({ prefix }), cookie: { maxAge: 30 * MINUTE } });
