@@ -6,12 +6,15 @@ import { promisify } from 'node:util';
 import express from 'express';
 import session from 'express-session';
 import passport from 'passport';
+import { jobs, pages } from './pages.mjs';
 
-const [port, endpoints, ca] = process.argv.slice(2);
+const [port, endpoints, caFile] = process.argv.slice(2);
+const userOf = (session) => session.passport?.user;
 
 async function statorStore() {
   const { StatorStore } = await import('stator-express-session');
-  const store = new StatorStore({ endpoints, ca: readFileSync(ca) });
+  const isReleased = !StatorStore.prototype.destroyAllOf;
+  const store = new StatorStore(isReleased ? { endpoints, ca: readFileSync(caFile) } : { endpoints, caFile, userOf });
   await store.check();
   return store;
 }
@@ -28,6 +31,8 @@ passport.deserializeUser((name, done) => done(null, name));
 
 express()
   .use(session({ store, secret: 'test', resave: false, saveUninitialized: false, cookie: { maxAge: 1_800_000 } }))
+  .use('/open', pages)
+  .use('/jobs', jobs(store, userOf))
   .use(passport.session())
   .post('/login', express.urlencoded(), async (request, response) => {
     if (request.body.password !== 'secret') return response.sendStatus(401);
@@ -43,6 +48,11 @@ express()
   })
   .get('/attributes', needsLogin, (request, response) => {
     response.json({ ...request.session, cookie: undefined, passport: undefined });
+  })
+  .post('/idle', needsLogin, (request, response) => {
+    request.session.cookie.maxAge = 1000 * Number(request.query.seconds);
+    request.session.idle = request.query.seconds; // connect-redis saves a cookie only with another change
+    response.sendStatus(200);
   })
   .post('/logout', async (request, response) => {
     await promisify(request.session.destroy).call(request.session);

@@ -62,8 +62,10 @@ class SpringScenariosIT {
                 SessionStore store = SessionStore.forMeasuring(directory);
                 Instances instances = Instances.start(
                         directory,
-                        SpringShop.withStator(directory, BOOT_4).on(store),
-                        SpringShop.withRedis(directory, BOOT_4).on(valkey))) {
+                        SpringShop.forMeasuring(
+                                SpringShop.withStator(directory, BOOT_4).on(store)),
+                        SpringShop.forMeasuring(
+                                SpringShop.withRedis(directory, BOOT_4).on(valkey)))) {
             RequestTimes.print("Spring Boot " + BOOT_4, instances.url(0), instances.url(1));
         }
     }

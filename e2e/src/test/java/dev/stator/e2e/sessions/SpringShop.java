@@ -22,6 +22,7 @@ record SpringShop(String classPath) {
     static final String ACTUATOR = "management.endpoints.web.exposure.include=health,sessions";
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
     private static final String SOURCES = "src/main/java/shop";
 
     /** No Maven repository has this version, so the application gets the jars of this build. */
@@ -67,10 +68,19 @@ record SpringShop(String classPath) {
                 Matcher.quoteReplacement(checkout.toString()) + "/$1/target/classes"));
     }
 
+    /** Returns the application with the optimizing compiler, as users run it. */
+    static Application forMeasuring(Application application) {
+        return port -> {
+            ProcessBuilder process = application.instance(port);
+            process.command().remove(QUICK_START);
+            return process;
+        };
+    }
+
     private Application with(List<String> properties) {
         return port -> {
             List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-XX:+UseSerialGC"));
-            command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, "shop.Shop"));
+            command.addAll(List.of(QUICK_START, "-cp", classPath, "shop.Shop"));
             command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port));
             properties.forEach(property -> command.add("--" + property));
             return new ProcessBuilder(command);
