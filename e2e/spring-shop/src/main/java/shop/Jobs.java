@@ -107,7 +107,8 @@ public class Jobs {
         }
     }
 
-    private static <S extends Session> boolean save(SessionRepository<S> sessions, String id, Consumer<Session> change) {
+    private static <S extends Session> boolean save(
+            SessionRepository<S> sessions, String id, Consumer<Session> change) {
         S session = sessions.findById(id);
         if (session != null) {
             change.accept(session);

@@ -42,7 +42,8 @@ public class Shop {
                     .maxSessionsPreventsLogin(true)
                     .sessionRegistry(new SpringSessionBackedSessionRegistry<>(sessions))));
         }
-        return http.authorizeHttpRequests(paths -> paths.requestMatchers("/error", "/actuator/**", "/open/**", "/jobs/**")
+        String[] open = {"/error", "/actuator/**", "/open/**", "/jobs/**"};
+        return http.authorizeHttpRequests(paths -> paths.requestMatchers(open)
                         .permitAll()
                         .anyRequest()
                         .authenticated())

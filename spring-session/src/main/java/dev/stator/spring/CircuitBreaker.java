@@ -30,7 +30,7 @@ final class CircuitBreaker implements AutoCloseable {
     private final AtomicReference<@Nullable String> cause = new AtomicReference<>();
 
     private volatile long lastSuccess;
-    private volatile boolean isClosed;
+    private volatile boolean isStopped;
 
     CircuitBreaker(Supplier<CompletableFuture<Boolean>> probe, Executor afterPause, LongSupplier nanos) {
         this.probe = probe;
@@ -64,12 +64,12 @@ final class CircuitBreaker implements AutoCloseable {
     /** Stops the probes. */
     @Override
     public void close() {
-        isClosed = true;
+        isStopped = true;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback handles both outcomes
     private void probe() {
-        if (isClosed) {
+        if (isStopped) {
             return;
         }
         probe.get().whenComplete((isUp, error) -> {

@@ -27,7 +27,7 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
         this.index = new UserIndex(objects, secret, settings.clock());
     }
 
-    /** Reads each session that the index names. It removes no entry without a session, since a login may be under way. */
+    /** Reads each session that the index names. It removes no entry, since a login may be under way. */
     @Override
     public Map<String, StatorSession> findByIndexNameAndIndexValue(String indexName, String user) {
         Map<String, StatorSession> sessions = new LinkedHashMap<>();

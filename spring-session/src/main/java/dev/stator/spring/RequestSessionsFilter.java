@@ -14,8 +14,8 @@ import org.springframework.session.web.http.HttpSessionIdResolver;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 
 /**
- * Runs each request through a filter of Spring Session that has {@link RequestSessions} of its own. That filter does not
- * tell a repository which request it serves, and may call it on any thread.
+ * Runs each request through a filter of Spring Session that has {@link RequestSessions} of its own. That filter does
+ * not tell a repository which request it serves, and may call it on any thread.
  */
 final class RequestSessionsFilter extends SessionRepositoryFilter<StatorSession> {
     static final String BEAN = "springSessionRepositoryFilter";

@@ -97,7 +97,8 @@ public final class StatorSessionAutoConfiguration {
         if (listeners.length > 0) {
             LOG.warn(
                     "A listener hears only of the sessions that this instance creates or deletes, and not of their"
-                            + " expiry. For maximumSessions, set {} and use SpringSessionBackedSessionRegistry. beans={}",
+                            + " expiry. For maximumSessions, set {} and use SpringSessionBackedSessionRegistry."
+                            + " beans={}",
                     INDEX_SECRET,
                     List.of(listeners));
         }

@@ -33,7 +33,7 @@ import org.springframework.session.events.SessionExpiredEvent;
  * different attributes keep them all. Each method throws a {@link SessionStoreException} if the store fails.
  *
  * <p>The repository publishes an event for each session that it creates or deletes, and none for those of other
- * instances. The store tells nobody when a session expires.
+ * instances. The store does not report that a session has expired.
  */
 public sealed class StatorSessionRepository implements SessionRepository<StatorSession>
         permits IndexedStatorSessionRepository {

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Reaches the objects of sessions through the client, unless the {@link CircuitBreaker} knows that the store is down. */
+/** Reaches the objects of sessions through the client, unless the {@link CircuitBreaker} is open. */
 final class StoredObjects implements SessionObjects, AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TOO_LARGE = 413;

@@ -59,10 +59,11 @@ final class UserIndex {
         String entry = digits + "/" + (clock.millis() + ttl.minus(CLOCK_MARGIN).toMillis());
         ObjectNode fields = object().put(entry, secret.encrypt(id));
         String page = firstPage(user);
-        for (char digit : digits.toCharArray()) {
+        for (int depth = 0; depth < SESSION_DIGITS; depth++) {
             if (objects.patchWithoutRenewal(page, fields, ttl)) {
                 return page + "/" + entry;
             }
+            char digit = digits.charAt(depth);
             // The name has the TTL, so that no field is shortened. Powers of two keep the names below the limit.
             long seconds = Long.highestOneBit(ttl.toSeconds()) * 2;
             ObjectNode next = object().put(digit + "/" + seconds, true);

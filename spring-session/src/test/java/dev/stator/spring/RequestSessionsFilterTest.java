@@ -12,8 +12,8 @@ import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -100,7 +100,7 @@ class RequestSessionsFilterTest {
     void threadThatStreamsLeavesTheFirstSaveAndItsCookieToTheDispatch() throws Exception {
         request.setCookies();
         request.setAsyncStarted(true);
-        AtomicReference<ServletResponse> streamed = new AtomicReference<>();
+        CompletableFuture<ServletResponse> streamed = new CompletableFuture<>();
         FutureTask<Integer> flush = new FutureTask<>(() -> {
             streamed.get().flushBuffer();
             return response.getCookies().length;
@@ -109,7 +109,7 @@ class RequestSessionsFilterTest {
 
         filter().doFilter(request, response, (handled, wrapped) -> {
             ((HttpServletRequest) handled).getSession();
-            streamed.set(wrapped);
+            streamed.complete(wrapped);
             streamer.start();
             while (streamer.isAlive() && streamer.getState() != Thread.State.TIMED_WAITING) {
                 Thread.onSpinWait();

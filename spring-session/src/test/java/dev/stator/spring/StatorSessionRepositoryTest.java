@@ -297,7 +297,7 @@ class StatorSessionRepositoryTest {
         Map<String, Object> cart = new HashMap<>(4_096);
         cart.put(
                 "items",
-                new HashSet<>(Stream.generate(() -> new int[0]).limit(20).toList()));
+                new HashSet<>(Stream.generate(StringBuilder::new).limit(20).toList()));
         change("cart", cart);
         store.patches.clear();
         StatorSession page = load(id);
