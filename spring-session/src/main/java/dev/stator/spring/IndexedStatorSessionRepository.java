@@ -1,6 +1,7 @@
 package dev.stator.spring;
 
 import static dev.stator.spring.StatorSession.INDEXED;
+import static dev.stator.spring.StatorSession.MAX_IDLE;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
@@ -19,6 +20,9 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
     /** Spring Security ends the session of a user that was used least recently, and so needs a precise time. */
     private static final Duration ACCESS_PRECISION = Duration.ofSeconds(1);
 
+    /** An entry outlasts its session by more than this time, so it covers a request that began as recently. */
+    private static final Duration USER_KNOWN = Duration.ofMinutes(1);
+
     private final PrincipalNameIndexResolver<StatorSession> users = new PrincipalNameIndexResolver<>();
     private final UserIndex index;
 
@@ -34,7 +38,7 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
         if (PRINCIPAL_NAME_INDEX_NAME.equals(indexName)) {
             for (String id : index.idsOf(user)) {
                 StatorSession session = findById(id);
-                if (session != null && userOf(session).equals(Optional.of(user))) {
+                if (session != null && isOf(user, session)) {
                     sessions.put(id, session);
                 }
             }
@@ -52,16 +56,26 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
                         .isPresent();
     }
 
+    /** Reads again if the patch could outlast the entry of a user who has logged in since the session was read. */
     @Override
     void beforePatch(StatorSession session, ObjectNode fields, Duration ttl) {
-        userOf(session)
-                .filter(user -> !isIndexed(user, session, ttl))
-                .ifPresent(user -> fields.put(INDEXED, index.add(user, session.getId(), ttl)));
+        boolean isCovered = !fields.has(MAX_IDLE) && now().isBefore(session.readAt.plus(USER_KNOWN));
+        StatorSession known = isCovered ? session : storedWith(session, fields).orElse(session);
+        userOf(known)
+                .filter(user -> !isIndexed(user, known, ttl))
+                .ifPresent(user -> fields.put(INDEXED, index.add(user, known.getId(), ttl)));
     }
 
     @Override
     void afterDelete(ObjectNode fields) {
         index.remove(fields.path(INDEXED).asText());
+    }
+
+    /** Goes by the index if another version of the application has written a security context that this cannot read. */
+    private boolean isOf(String user, StatorSession session) {
+        return userOf(session)
+                .map(user::equals)
+                .orElseGet(() -> session.hasMetUnreadableAttribute() && isIndexed(user, session, Duration.ZERO));
     }
 
     private boolean isIndexed(String user, StatorSession session, Duration ttl) {

@@ -1,5 +1,6 @@
 package dev.stator.spring;
 
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,11 @@ final class RequestSessions implements SessionRepository<StatorSession> {
 
     @Override
     public void save(StatorSession session) {
-        if (!found.containsKey(session.getId()) && request.isAsyncStarted()) {
+        boolean hasNewId = !found.containsKey(session.getId());
+        if (failure != null && !hasNewId && request.getDispatcherType() == DispatcherType.ERROR) {
+            return; // the error page reports that failure
+        }
+        if (hasNewId && request.isAsyncStarted()) {
             awaitEndOfDispatch();
         }
         use(() -> repository.saveForRequest(session));

@@ -57,7 +57,7 @@ final class SessionFilterConfiguration {
         settings.bind(COOKIE + "partitioned", Boolean.class).ifBound(cookie::setPartitioned);
         settings.bind(COOKIE + "same-site", String.class)
                 .map(value -> StringUtils.capitalize(value.toLowerCase(Locale.ROOT)))
-                .ifBound(value -> cookie.setSameSite(value.equals("Omitted") ? null : value));
+                .ifBound(value -> cookie.setSameSite(value.isEmpty() || value.equals("Omitted") ? null : value));
         settings.bind(COOKIE + "max-age", String.class)
                 .map(age -> DurationStyle.detectAndParse(age, ChronoUnit.SECONDS))
                 .ifBound(age -> cookie.setCookieMaxAge((int) age.toSeconds()));

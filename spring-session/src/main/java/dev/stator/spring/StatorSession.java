@@ -35,11 +35,17 @@ public final class StatorSession implements Session {
 
     private static final int NAME_BYTES_MAX = 512 - ATTRIBUTE.length();
 
+    /** Stands for the former content of an attribute that was replaced. It equals no encoded one. */
+    private static final String REPLACED = "?";
+
     /** An attribute that the request has set, or only read. A removed or unreadable one has no value. */
     private record Attribute(@Nullable Object value, boolean isSet) {}
 
     /** Lets saves take turns, and guards {@link #storedId} and {@link #isCreationUnknown}. */
     final Lock saves = new ReentrantLock();
+
+    /** When the fields were read or made. */
+    final Instant readAt;
 
     private final StatorSessionRepository repository;
     private final AttributeCodec codec;
@@ -64,6 +70,7 @@ public final class StatorSession implements Session {
 
     StatorSession(StatorSessionRepository repository, AttributeCodec codec, String id, ObjectNode fields) {
         this.repository = repository;
+        this.readAt = repository.now();
         this.codec = codec;
         this.id = id;
         this.fields = fields;
@@ -107,15 +114,25 @@ public final class StatorSession implements Session {
         return names.stream().filter(name -> getAttribute(name) != null).collect(toSet());
     }
 
-    /** @throws IllegalArgumentException if the name is too long for a field, or has half of a surrogate pair */
+    /**
+     * Another object is always saved, since another request may have changed the attribute meanwhile. The object that
+     * was read is saved only if its content has changed: Spring sets each session-scoped bean that a request has used.
+     *
+     * @throws IllegalArgumentException if the name is too long for a field, or has half of a surrogate pair
+     */
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public synchronized void setAttribute(String name, @Nullable Object value) {
         if (Utf8.bytes("the name of an attribute", name).length > NAME_BYTES_MAX) {
             throw new IllegalArgumentException("the name of an attribute has at most " + NAME_BYTES_MAX + " bytes");
         }
-        attributes.put(name, new Attribute(value, true));
+        Attribute former = attributes.put(name, new Attribute(value, true));
+        if ((former == null || former.value() != value) && fields.has(ATTRIBUTE + name)) {
+            fields.put(ATTRIBUTE + name, REPLACED);
+        }
     }
 
+    /** Writes nothing for an attribute that this request has not seen: Spring removes some in many requests. */
     @Override
     public synchronized void removeAttribute(String name) {
         attributes.put(name, new Attribute(null, true));
@@ -164,6 +181,10 @@ public final class StatorSession implements Session {
 
     boolean hasUnsavedAccess() {
         return accessed.toEpochMilli() != recordedAccess().toEpochMilli();
+    }
+
+    synchronized boolean hasMetUnreadableAttribute() {
+        return attributes.containsValue(new Attribute(null, false));
     }
 
     synchronized String indexEntry() {

@@ -29,6 +29,7 @@ import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
@@ -46,6 +47,8 @@ import org.springframework.session.config.annotation.web.http.EnableSpringHttpSe
 public final class StatorSessionAutoConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(StatorSessionAutoConfiguration.class);
     private static final String INDEX_SECRET = "stator.session-index-secret";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration MAX_IDLE = Duration.ofMinutes(30);
     private static final int CONNECTIONS_PER_NODE = 64;
 
     StatorSessionAutoConfiguration() {}
@@ -58,7 +61,7 @@ public final class StatorSessionAutoConfiguration {
                 .orElseThrow(() -> new IllegalStateException(
                         "sessions need a store: set stator.endpoints to its address, such as https://sessions:8443"));
         List<Address> addresses = endpoints.stream().map(Address::parse).toList();
-        Duration timeout = durationOf(environment.getProperty("stator.timeout", "5s"));
+        Duration timeout = durationOf(environment, "stator.timeout").orElse(TIMEOUT);
         if (timeout.toMillis() < 1 || timeout.compareTo(ClientConfig.TIMEOUT_MAX) > 0) {
             throw new IllegalStateException("stator.timeout must be from 1ms to 10s, such as 500ms or 2s");
         }
@@ -76,6 +79,7 @@ public final class StatorSessionAutoConfiguration {
 
     /** Lets the application start while the store is unreachable, so that it serves as soon as the store is back. */
     @Bean
+    @Lazy(false)
     StoredObjects statorSessionObjects(StatorClient client, Environment environment) {
         StoredObjects objects =
                 new StoredObjects(client, environment.getProperty("stator.session-prefix", "spring-session:"));
@@ -88,6 +92,7 @@ public final class StatorSessionAutoConfiguration {
     }
 
     @Bean
+    @Lazy(false)
     StatorSessionRepository.Settings statorSessionSettings(
             ApplicationContext context,
             @Qualifier("springSessionConversionService") ObjectProvider<ConversionService> serializer,
@@ -103,8 +108,9 @@ public final class StatorSessionAutoConfiguration {
                     List.of(listeners));
         }
         return new StatorSessionRepository.Settings(
-                durationOf(environment.getProperty(
-                        "spring.session.timeout", environment.getProperty("server.servlet.session.timeout", "30m"))),
+                durationOf(environment, "spring.session.timeout")
+                        .or(() -> durationOf(environment, "server.servlet.session.timeout"))
+                        .orElse(MAX_IDLE),
                 new AttributeCodec(
                         serializer.getIfAvailable(() -> AttributeCodec.javaSerialization(context.getClassLoader()))),
                 ids.getIfAvailable(UuidSessionIdGenerator::getInstance),
@@ -114,6 +120,7 @@ public final class StatorSessionAutoConfiguration {
 
     @Bean("sessionRepository")
     @ConditionalOnProperty(INDEX_SECRET)
+    @Lazy(false)
     IndexedStatorSessionRepository indexedSessionRepository(
             SessionObjects objects, StatorSessionRepository.Settings settings, Environment environment) {
         IndexSecret secret = new IndexSecret(environment.getRequiredProperty(INDEX_SECRET));
@@ -140,8 +147,15 @@ public final class StatorSessionAutoConfiguration {
         }
     }
 
-    /** A number without a unit is seconds. */
-    private static Duration durationOf(String text) {
-        return DurationStyle.detectAndParse(text.strip(), ChronoUnit.SECONDS);
+    /** A number without a unit is seconds, and an empty property counts as absent. */
+    private static Optional<Duration> durationOf(Environment environment, String property) {
+        String text = environment.getProperty(property, "").strip();
+        try {
+            return text.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(DurationStyle.detectAndParse(text, ChronoUnit.SECONDS));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException(property + " must be a time such as 5s or 30m, and is '" + text + "'", e);
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -116,6 +117,12 @@ public sealed class StatorSessionRepository implements SessionRepository<StatorS
 
     /** Is called with the fields that a deleted object had. */
     void afterDelete(ObjectNode fields) {}
+
+    /** Returns the session as the store will have it after these changes, unless it has ended. */
+    Optional<StatorSession> storedWith(StatorSession session, ObjectNode changes) {
+        ObjectNode fields = objects.read(nameOf(session.getId()));
+        return fields.has(CREATED) ? Optional.of(sessionOf(session.getId(), fields.setAll(changes))) : Optional.empty();
+    }
 
     String nextId(@Nullable String storedId) {
         String id = settings.ids().generate();

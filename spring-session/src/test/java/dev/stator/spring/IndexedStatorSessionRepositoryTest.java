@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.session.FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +41,18 @@ class IndexedStatorSessionRepositoryTest {
         assertThat(sessions.findByPrincipalName("bob")).containsOnlyKeys(handedOver);
         assertThat(sessions.findByIndexNameAndIndexValue("another index", "ada"))
                 .isEmpty();
+    }
+
+    @Test
+    void lookupFindsASessionWhoseUserIsUnreadableButNotOneWhoseUserIsRemoved() {
+        String unreadable = logIn(sessions, "ada");
+        ObjectNode fields = JsonNodeFactory.instance.objectNode().put("attribute:" + PRINCIPAL_NAME_INDEX_NAME, "AAAA");
+        store.patch(SessionKeys.nameOf(unreadable), fields, IDLE);
+        StatorSession anonymous = load(logIn(sessions, "ada"));
+        anonymous.removeAttribute(PRINCIPAL_NAME_INDEX_NAME);
+        sessions.saveForRequest(anonymous);
+
+        assertThat(sessions.findByPrincipalName("ada")).containsOnlyKeys(unreadable);
     }
 
     @Test
@@ -78,6 +92,28 @@ class IndexedStatorSessionRepositoryTest {
         String id = logIn(sessions, "ada");
 
         assertThat(sessions.findByPrincipalName("ada")).containsOnlyKeys(id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestFromBeforeTheLoginRenewsTheIndexOfTheUser(boolean raisesIdleTime) {
+        StatorSession login = sessions.createSession();
+        sessions.saveForRequest(login);
+        StatorSession slow = load(login.getId());
+        login.setAttribute(PRINCIPAL_NAME_INDEX_NAME, "ada");
+        sessions.saveForRequest(login);
+
+        if (raisesIdleTime) {
+            slow.setMaxInactiveInterval(Duration.ofDays(1));
+        }
+        for (int round = 0; round < 9; round++) {
+            if (round == 0 || !raisesIdleTime) {
+                sessions.saveForRequest(slow);
+            }
+            store.pass(Duration.ofMinutes(20));
+        }
+
+        assertThat(sessions.findByPrincipalName("ada")).containsOnlyKeys(login.getId());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.Cookie;
@@ -123,7 +124,7 @@ class RequestSessionsFilterTest {
     }
 
     @Test
-    void requestTriesAFailedStoreOnce() {
+    void requestTriesAFailedStoreOnceAndGetsItsErrorPage() throws ServletException, IOException {
         store.failsPatchOf = name -> true;
         store.patches.clear();
 
@@ -131,6 +132,9 @@ class RequestSessionsFilterTest {
             assertThatThrownBy(() -> dispatch(handled -> handled.getSession().setAttribute("cart", "tea")))
                     .isInstanceOf(SessionStoreException.class);
         }
+
+        request.setDispatcherType(DispatcherType.ERROR);
+        dispatch(HttpServletRequest::getSession);
 
         assertThat(store.patches).hasSize(1);
     }

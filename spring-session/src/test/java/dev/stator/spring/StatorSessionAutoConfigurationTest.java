@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.session.FindByIndexNameSessionRepository;
@@ -33,6 +36,8 @@ import org.springframework.session.events.SessionCreatedEvent;
 class StatorSessionAutoConfigurationTest {
     private static final AutoConfigurations CONFIGURATIONS =
             AutoConfigurations.of(StatorSessionAutoConfiguration.class, UnusedStoreAutoConfiguration.class);
+    private static final ApplicationContextInitializer<ConfigurableApplicationContext> LAZY =
+            context -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
     private static final String UNUSED = "the sessions of this application are not in that store";
 
     private final WebApplicationContextRunner bare =
@@ -67,7 +72,7 @@ class StatorSessionAutoConfigurationTest {
     @ParameterizedTest
     @CsvSource({
         "other=1, other=2, 1800",
-        "server.servlet.session.timeout=90, other=2, 90",
+        "server.servlet.session.timeout=90, spring.session.timeout=, 90",
         "server.servlet.session.timeout=90, spring.session.timeout=2h, 7200"
     })
     void timeoutIsThatOfSpringBoot(String one, String other, long seconds) {
@@ -110,11 +115,13 @@ class StatorSessionAutoConfigurationTest {
         "stator.session-index-secret=short, needs at least 16 characters",
         "stator.session-index-secret=, needs at least 16 characters",
         "stator.timeout=2000, stator.timeout must be from 1ms to 10s",
+        "stator.timeout=soon, stator.timeout must be a time",
         "stator.timeout=0, stator.timeout must be from 1ms to 10s",
         "stator.ca=no-such-file.crt, no-such-file.crt"
     })
-    void badPropertyFailsTheStart(String property, String message) {
+    void badPropertyFailsEvenALazyStart(String property, String message) {
         bare.withPropertyValues("stator.endpoints=127.0.0.1:" + TestPorts.free(), "stator.timeout=20ms", property)
+                .withInitializer(LAZY)
                 .run(context -> assertThat(context).getFailure().hasMessageContaining(message));
     }
 
@@ -126,6 +133,7 @@ class StatorSessionAutoConfigurationTest {
 
         new ReactiveWebApplicationContextRunner()
                 .withConfiguration(CONFIGURATIONS)
+                .withInitializer(LAZY)
                 .withPropertyValues("stator.endpoints[0]=127.0.0.1")
                 .run(context -> assertThat(context).hasNotFailed());
 

@@ -293,6 +293,21 @@ class StatorSessionRepositoryTest {
     }
 
     @Test
+    void valueThatEqualsTheLoadedOneReplacesThatOfAnotherTabOnce() {
+        StatorSession slow = load(id);
+        slow.getAttribute("user");
+        change("user", "bob");
+        store.patches.clear();
+
+        slow.setAttribute("user", "ada");
+        sessions.saveForRequest(slow);
+        sessions.saveForRequest(slow);
+
+        assertThat(load(id).<String>getAttribute("user")).isEqualTo("ada");
+        assertThat(store.patches).hasSize(1);
+    }
+
+    @Test
     void attributeWithOtherBytesAfterARoundTripIsUnchanged() {
         Map<String, Object> cart = new HashMap<>(4_096);
         cart.put(
