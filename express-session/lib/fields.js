@@ -14,10 +14,13 @@
 const { createHash } = require('node:crypto');
 
 const ATTRIBUTE = 'attribute:';
+const DATE_MAX = 8.64e15;
 const TTL_SECONDS_MAX = 3650 * 86_400;
 
 /** An unchanged session is not renewed for so long, and lasts that much longer to make up for it. */
 const slack = (maxIdle) => maxIdle / 30;
+
+const endOf = ({ accessed, maxIdle }) => accessed + maxIdle;
 
 const ttlSecondsOf = (maxIdle) => Math.min(Math.ceil((maxIdle + slack(maxIdle)) / 1000), TTL_SECONDS_MAX);
 
@@ -31,13 +34,13 @@ function wasSession({ created, cookie }) {
 
 /** A renewal never shortens a TTL, so the object may outlast its session. */
 function isSession(fields, now) {
-  return wasSession(fields) && now < fields.accessed + fields.maxIdle + slack(fields.maxIdle);
+  return wasSession(fields) && now < endOf(fields) + slack(fields.maxIdle);
 }
 
 function sessionOf(fields) {
   const { isPersistent, ...settings } = JSON.parse(fields.cookie);
   const lifetime = isPersistent
-    ? { originalMaxAge: fields.maxIdle, expires: new Date(fields.accessed + fields.maxIdle).toISOString() }
+    ? { originalMaxAge: fields.maxIdle, expires: new Date(Math.min(endOf(fields), DATE_MAX)).toISOString() }
     : { originalMaxAge: null, expires: null };
   const attributes = Object.entries(fields)
     .filter(([name]) => name.startsWith(ATTRIBUTE))
@@ -51,9 +54,10 @@ function cookieFields({ cookie }, defaultMaxIdle, now) {
   return { cookie: JSON.stringify({ ...settings, isPersistent: age !== undefined }), maxIdle: age ?? defaultMaxIdle };
 }
 
-function attributeFields(session) {
+/** Leaves out the ID that the `all` of other stores adds to a session, since the store must not show it. */
+function attributeFields(session, hash) {
   const fields = Object.entries(session)
-    .filter(([name]) => name !== 'cookie')
+    .filter(([name, value]) => name !== 'cookie' && !(name === 'id' && hashOf(String(value)) === hash))
     .map(([name, value]) => [ATTRIBUTE + name, JSON.stringify(value)]);
   return Object.fromEntries(fields.filter(([, json]) => json !== undefined));
 }
@@ -101,6 +105,6 @@ function patched(known, fields) {
 }
 
 module.exports = {
-  accessOf, attributeFields, changesOf, cookieFields, hashOf, isAccessSet, isSession, patched, patchOf, sessionOf,
-  ttlSecondsOf, wasSession, TTL_SECONDS_MAX,
+  accessOf, attributeFields, changesOf, cookieFields, endOf, hashOf, isAccessSet, isSession, patched, patchOf,
+  sessionOf, ttlSecondsOf, wasSession, TTL_SECONDS_MAX,
 };

@@ -38,7 +38,7 @@ function awaitWrites(response, { writes, saveEarly }) {
       const result = writeHead.apply(this, values);
       saveAgain = saveEarly();
       // With `unset: 'destroy'` the end deletes this session, and a file may be complete before that.
-      if (response.req.session === null) {
+      if (!response.req.session) {
         const ended = new Promise((resolve) => setTimeout((onEnd = resolve), AWAIT_END_MILLIS));
         ended.then(hold(response));
       }

@@ -3,13 +3,16 @@
 const { randomUUID } = require('node:crypto');
 const { StatorError } = require('./client.js');
 const {
-  accessOf, attributeFields, changesOf, cookieFields, isAccessSet, isSession, patched, patchOf, sessionOf, ttlSecondsOf,
-  wasSession,
+  accessOf, attributeFields, changesOf, cookieFields, endOf, isAccessSet, isSession, patched, patchOf, sessionOf,
+  ttlSecondsOf, wasSession,
 } = require('./fields.js');
 const { UserIndex } = require('./users.js');
 
 const CONCURRENT_DELETES_MAX = 8;
 const LOOKUPS_MAX = 5;
+
+/** An entry of the index outlasts its session by more than this time, so it covers a request that began as recently. */
+const USER_KNOWN_MILLIS = 60_000;
 
 /**
  * Keeps each session as an object under the hash of its ID, and saves only the fields that a request has changed.
@@ -24,10 +27,12 @@ class Sessions {
   #maxIdle;
   #timeout;
   #onUnknown;
-  /** By session object: `{ hash, fields }`, and the patch `unconfirmed` while its outcome is unknown. */
+  /** By session object: `{ hash, fields, readAt }`, and the patch `unconfirmed` while its outcome is unknown. */
   #baselines = new WeakMap();
-  /** By hash: the end of the last write that this process has begun, while there is one. */
+  /** By hash: the end of all writes that this process has begun, while there are any. */
   #writes = new Map();
+  /** By session object: the end of its last save. */
+  #saves = new WeakMap();
 
   /** `onUnknown(session, isStored)` learns of each session that is saved without a baseline. */
   constructor(client, { prefix, maxIdle, timeout, userOf, onUnknown }) {
@@ -49,41 +54,46 @@ class Sessions {
     return null;
   }
 
-  /** Gives a copy of a session the baseline of its original. */
+  /** Gives a copy of a session the baseline of its original, and tells whether that has one. */
   adopt(copy, original) {
     if (this.#baselines.has(original)) this.#baselines.set(copy, { ...this.#baselines.get(original) });
+    return this.#baselines.has(original);
+  }
+
+  /** Tells whether a loaded session has been idle for more than half of its time. */
+  isHalfOver(session) {
+    const known = this.#baselines.get(session)?.fields;
+    return known !== undefined && endOf(known) - Date.now() < known.maxIdle / 2;
   }
 
   /** Tells whether a session differs from its baseline, and returns undefined if it has none. */
   isChanged(session) {
-    const known = this.#baselines.get(session)?.fields;
-    return known && Object.keys(changesOf(known, this.#wanted(session), Date.now())).length > 0;
+    const { hash, fields } = this.#baselines.get(session) ?? {};
+    return fields && Object.keys(changesOf(fields, this.#wanted(hash, session), Date.now())).length > 0;
   }
 
-  /** Serializes the session at once, since the request may change it while the write waits for its turn. */
+  /**
+   * Serializes the session at once, since the request may change it while the write waits for its turn. A session with
+   * a baseline waits only for its own saves, since the patches of other requests may arrive in any order.
+   */
   save(hash, session, { isTouch = false } = {}) {
-    const wanted = this.#wanted(session, isTouch);
-    return this.#inTurn(hash, async (deadline) => {
+    const wanted = this.#wanted(hash, session, isTouch);
+    const isKnown = () => this.#baselines.get(session)?.hash === hash;
+    const write = async (deadline) => {
       if (wanted.maxIdle <= 0) return void (await this.#delete(hash, deadline));
-      if (this.#baselines.get(session)?.hash !== hash) {
+      if (!isKnown()) {
         const fields = await this.#read(hash, deadline);
         const isStored = isSession(fields, Date.now());
         if (isTouch && !isStored) return;
         if (!isTouch) this.#onUnknown(session, isStored);
-        this.#baselines.set(session, { hash, fields });
+        if (!isStored) wanted.accessed = undefined; // the expires of a session from another store may be outdated
+        this.#baselines.set(session, { hash, fields, readAt: Date.now() });
       }
-      const baseline = this.#baselines.get(session);
-      if (baseline.unconfirmed) await this.#patch(baseline, baseline.unconfirmed, deadline);
-      const known = baseline.fields;
-      const now = Date.now();
-      const left = (wanted.accessed ?? now) + wanted.maxIdle - now;
-      if (left <= 0 && isAccessSet(known, wanted)) return void (await this.#delete(hash, deadline));
-      const changes = changesOf(known, wanted, now);
-      const ttlSeconds = ttlSecondsOf(Math.max(wanted.maxIdle, left));
-      const indexed = await this.#users.cover(hash, { known, changes, ttlSeconds }, deadline);
-      const fields = patchOf(known, indexed ? { ...changes, indexed } : changes, wanted, Date.now());
-      if (fields) await this.#patch(baseline, { fields, ttlSeconds, writeId: randomUUID() }, deadline);
-    });
+      await this.#update(this.#baselines.get(session), wanted, deadline);
+    };
+    const saved = this.#inTurn(hash, write, isKnown() ? (this.#saves.get(session) ?? null) : undefined);
+    this.#saves.set(session, saved.catch(() => {}));
+    return saved;
   }
 
   async destroy(hash) {
@@ -120,15 +130,39 @@ class Sessions {
     return ended;
   }
 
-  #wanted(session, isTouch) {
+  #wanted(hash, session, isTouch) {
     const cookie = cookieFields(session, this.#maxIdle, Date.now());
     if (isTouch) return cookie;
-    return { ...cookie, attributes: attributeFields(session), accessed: accessOf(session, cookie.maxIdle) };
+    return { ...cookie, attributes: attributeFields(session, hash), accessed: accessOf(session, cookie.maxIdle) };
   }
 
-  #sessionOf(baseline) {
-    const session = sessionOf(baseline.fields);
-    this.#baselines.set(session, baseline);
+  async #update(baseline, wanted, deadline) {
+    if (baseline.unconfirmed) await this.#patch(baseline, baseline.unconfirmed, deadline);
+    const { hash, fields: known } = baseline;
+    const now = Date.now();
+    const left = endOf({ ...wanted, accessed: wanted.accessed ?? now }) - now;
+    if (left <= 0 && isAccessSet(known, wanted)) return void (await this.#delete(hash, deadline));
+    const changes = changesOf(known, wanted, now);
+    const ttlSeconds = ttlSecondsOf(Math.max(wanted.maxIdle, left));
+    const isLonger = changes.maxIdle > known.maxIdle || left > wanted.maxIdle;
+    const stored = await this.#fieldsForIndex(baseline, isLonger, deadline);
+    const indexed = await this.#users.cover(hash, { known: stored, changes, ttlSeconds }, deadline);
+    const fields = patchOf(known, indexed ? { ...changes, indexed } : changes, wanted, Date.now());
+    if (fields) await this.#patch(baseline, { fields, ttlSeconds, writeId: randomUUID() }, deadline);
+  }
+
+  /** Reads again if a save could outlast the entry of a user who has logged in since the session was read. */
+  async #fieldsForIndex(baseline, isLonger, deadline) {
+    const { hash, fields, readAt } = baseline;
+    const isCovered = !isLonger && Date.now() < readAt + USER_KNOWN_MILLIS;
+    if (isCovered || !this.#users.isOn || !wasSession(fields)) return fields;
+    const stored = await this.#read(hash, deadline);
+    return wasSession(stored) ? stored : fields;
+  }
+
+  #sessionOf({ hash, fields }) {
+    const session = sessionOf(fields);
+    this.#baselines.set(session, { hash, fields, readAt: Date.now() });
     return session;
   }
 
@@ -194,14 +228,14 @@ class Sessions {
     return isSession(fields, Date.now());
   }
 
-  /** Keeps the writes of a session in order, also for an application that does not wait for their callbacks. */
-  async #inTurn(hash, write) {
+  /** Begins a write after the earlier ones, also for an application that does not wait for their callbacks. */
+  #inTurn(hash, write, earlier = this.#writes.get(hash)) {
     const deadline = this.#deadline();
-    const result = Promise.resolve(this.#writes.get(hash)).then(() => write(deadline));
-    const end = Promise.allSettled([result]);
+    const result = Promise.resolve(earlier).then(() => write(deadline));
+    const end = Promise.allSettled([this.#writes.get(hash), result]).then(() => {
+      if (this.#writes.get(hash) === end) this.#writes.delete(hash);
+    });
     this.#writes.set(hash, end);
-    await end;
-    if (this.#writes.get(hash) === end) this.#writes.delete(hash);
     return result;
   }
 

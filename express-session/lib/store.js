@@ -28,6 +28,7 @@ class StatorStore extends Store {
     for (const [name, millis] of Object.entries({ maxIdle, timeout })) {
       if (!(Number.isFinite(millis) && millis > 0)) throw new TypeError(`Stator: ${name} must be milliseconds above 0`);
     }
+    if (typeof prefix !== 'string') throw new TypeError('Stator: prefix must be a string');
     this.#client = new Client({ endpoints, ca, caFile, headers, timeout });
     const onUnknown = (session, isStored) => this.#warnOfCopy(session, isStored);
     this.#sessions = new Sessions(this.#client, { prefix, maxIdle, timeout, userOf, onUnknown });
@@ -56,8 +57,10 @@ class StatorStore extends Store {
   /** express-session copies the result of `get` into the object that it later saves. */
   createSession(request, data) {
     const session = super.createSession(request, data);
-    this.#sessions.adopt(session, data);
+    if (!this.#sessions.adopt(session, data)) this.#warn();
     this.#attend(request);
+    // The session could otherwise end during an upload. The save at the end reports a failure.
+    if (request.headers && this.#sessions.isHalfOver(session)) this.touch(request.sessionID, session, () => {});
     return session;
   }
 
@@ -144,8 +147,9 @@ class StatorStore extends Store {
     } catch {
       return undefined; // The session cannot be serialized, which the save at the end reports.
     }
-    this.set(session.id, session);
-    return () => request.session === session && this.set(session.id, session);
+    const save = () => request.session === session && this.set(session.id, session, () => {}); // a subclass may call it
+    save();
+    return save;
   }
 
   /**
@@ -156,11 +160,15 @@ class StatorStore extends Store {
     const hasClass = Object.getPrototypeOf(Object.getPrototypeOf(session) ?? Object.prototype) !== null;
     const store = session.req?.sessionStore;
     const isCopy = store ? isStored && store !== this : hasClass || (isStored && !session.cookie);
-    if (!isCopy || this.#hasWarned) return;
+    if (isCopy) this.#warn();
+  }
+
+  #warn() {
+    if (this.#hasWarned) return;
     this.#hasWarned = true;
     process.emitWarning(
-      'Stator: sessions are saved by something that does not call createSession, such as @fastify/session or a store ' +
-        'that wraps this one, so a slow request can undo a logout. Pass this store directly to express-session.',
+      'Stator: sessions are copied before they are saved, as by @fastify/session or by a store that wraps or extends ' +
+        'this one, so a slow request can undo a logout. Pass this store directly to express-session.',
       { type: 'StatorWarning', code: 'STATOR_SESSION_COPIED' },
     );
   }

@@ -27,7 +27,8 @@ function trustOf({ ca, caFile }) {
   let pem, context, readAt;
   function read() {
     readAt = performance.now();
-    const content = readFileSync(path, 'utf8');
+    const bytes = readFileSync(path);
+    const content = new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes); // drops a byte-order mark
     if (content !== pem) [pem, context] = [content, contextOf(content)];
   }
   try {
@@ -52,7 +53,7 @@ function resolveOption(caFile) {
 
 /** Parses each certificate, since `createSecureContext` silently ignores one that is incomplete. */
 function contextOf(pem) {
-  const certificates = pem.match(/^-(?!----END)[^]*?(-----END.*-----|(?![^]))/gm) ?? [];
+  const certificates = pem.match(/^(-----BEGIN[^]*?(-----END.*-----|(?![^]))|-[-A-Z]*(?![^]))/gm) ?? [];
   if (certificates.length === 0) throw new Error('it has no certificate in PEM');
   for (const block of certificates) if (!block.includes('PRIVATE KEY')) new X509Certificate(block);
   return createSecureContext({ ca: pem });

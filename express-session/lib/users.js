@@ -31,6 +31,10 @@ class UserIndex {
     this.#userOf = userOf;
   }
 
+  get isOn() {
+    return this.#userOf !== undefined;
+  }
+
   /** Returns the name by which the index knows a user that the application asks for. */
   nameOf(user) {
     if (!this.#userOf) throw new TypeError('Stator: destroyAllOf needs the option userOf on every instance');

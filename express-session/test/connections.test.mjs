@@ -131,7 +131,7 @@ test('a caFile is followed when its link is swapped, and kept while it is unusab
     proxy.server.closeAllConnections();
     assert.equal(await store.get('id'), null);
   }
-  mount(next);
+  mount(Buffer.from(`\ufeff---\n${next}---\n`, 'utf16le')); // as PowerShell saves the output of openssl s_client
   await assert.rejects(store.get('id'), /self.signed certificate/);
   proxy.server.setSecureContext({ key: nextPem, cert: nextPem });
 

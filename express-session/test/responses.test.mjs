@@ -117,7 +117,7 @@ test('a body that is complete before its end does not overtake the delete of an 
   await application.writesBefore(changeAnd(ANSWERS.json));
 
   const writes = await application.writesBefore((request, response) => {
-    request.session = null;
+    delete request.session;
     response.set('Content-Length', 3).write('bye');
     setImmediate(() => response.end());
   });

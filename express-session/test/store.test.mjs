@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import http from 'node:http';
 import { test } from 'node:test';
-import { askNode, call, keyOf, newStore, startBrowser, startProxy, stopClock } from './fixtures.mjs';
+import express from 'express';
+import session from 'express-session';
+import { askNode, call, keyOf, listen, newPause, newStore, startBrowser, startProxy, stopClock } from './fixtures.mjs';
 
 const MINUTE = 60_000;
 const DAY = 1440 * MINUTE;
@@ -390,5 +393,65 @@ test('a framework that copies sessions gets one warning, and express-session and
   for (let i = 0; i < 2; i++) await store.set(id, Object.assign(new ForeignSession(), await store.get(id)));
 
   assert.equal(mock.callCount(), 1);
-  assert.match(mock.calls[0].arguments[0], /does not call createSession.*undo a logout/);
+  assert.match(mock.calls[0].arguments[0], /are copied.*undo a logout/);
+});
+
+test('a subclass may call its callbacks, and gets a warning if it copies', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', nothing);
+  const store = newStore();
+  const { get, set: save } = store;
+  store.set = (id, session, callback) => save.call(store, id, session, (error) => callback(error));
+  store.get = (id, callback) => get.call(store, id, (error, session) => callback(error, session && { ...session }));
+  const app = express().use(session({ store, secret: 'test', resave: false, saveUninitialized: false }));
+  app.use((request, response) => {
+    request.session.visits = (request.session.visits ?? 0) + 1;
+    response.write(`${request.session.visits}`, () => response.end());
+  });
+  const url = `http://${await listen(t, http.createServer(app))}`;
+
+  const first = await fetch(url);
+  await first.text();
+  const second = await fetch(url, { headers: { cookie: first.headers.get('set-cookie').split(';')[0] } });
+
+  assert.equal(await second.text(), '2');
+  assert.equal(mock.callCount(), 1);
+});
+
+test('a session does not end during a request that began shortly before its end', async (t) => {
+  const pass = stopClock(t);
+  const store = newStore();
+  const visit = await startBrowser(t, { store, cookie: { maxAge: 30 * MINUTE } });
+  const id = await visit(({ session }) => (session.own = session.id));
+  pass(29 * MINUTE);
+
+  const upload = await visit.slowly();
+  await store.get(id); // waits for the renewal
+  pass(5 * MINUTE);
+
+  assert.notEqual(await store.get(id), null);
+  await upload(nothing);
+});
+
+test('a session from another store is kept despite an outdated expires, and without its ID', async () => {
+  const store = newStore();
+
+  await store.set('secret', { id: 'secret', user: 'ada', cookie: { originalMaxAge: DAY, expires: new Date(0) } });
+
+  assert.deepEqual(attributes({ session: await store.get('secret') }), { user: 'ada' });
+});
+
+test('saves of different requests do not wait for each other', async (t) => {
+  const proxy = await startProxy(t);
+  const store = newStore(proxy.options);
+  await store.set('id', { cookie: {} });
+  const [slow, quick] = [await store.get('id'), await store.get('id')];
+  const { paused, resume } = newPause();
+  proxy.answer = ({ body }, forward) => (body.includes('slow') ? paused.then(forward) : forward());
+
+  const first = store.set('id', Object.assign(slow, { slow: 1 }));
+  await store.set('id', Object.assign(quick, { quick: 2 }));
+  resume();
+  await first;
+
+  assert.deepEqual(attributes({ session: await store.get('id') }), { slow: 1, quick: 2 });
 });

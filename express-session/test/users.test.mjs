@@ -52,6 +52,21 @@ test('a session belongs to its latest user', async () => {
   assert.deepEqual([await store.destroyAllOf('ada'), await call(store, 'destroyAllOf', 'bob')], [0, 1]);
 });
 
+test('a request from before the login renews the index of the user', async (t) => {
+  const pass = stopClock(t);
+  const { store, indexOf } = newIndexedStore();
+  await store.set('id', sessionOf(undefined));
+  const [socket, slow, login] = [await store.get('id'), await store.get('id'), await store.get('id')];
+  await store.set('id', Object.assign(login, { user: 'ada' }));
+
+  await store.touch('id', Object.assign(slow, { cookie: { ...slow.cookie, originalMaxAge: 90 * MINUTE } }));
+  assert.equal((await fieldsOf(indexOf('ada'))).length, 2);
+  pass(170 * MINUTE);
+  await store.touch('id', socket);
+
+  assert.equal((await fieldsOf(indexOf('ada'))).length, 3);
+});
+
 test('a number, its digits and a value with that JSON are the same user', async () => {
   const { store } = newIndexedStore();
   const id = { toJSON: () => '0' };
