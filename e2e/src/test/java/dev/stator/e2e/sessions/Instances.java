@@ -59,7 +59,7 @@ final class Instances implements AutoCloseable {
     private static void awaitStart(Instance instance) throws IOException {
         Eventually.await("the start of " + instance.url())
                 .until(() -> !instance.process().isAlive()
-                        || new Browser().get(instance.url(), "/me").status() == 401);
+                        || new Browser().get(instance.url(), "/open/alive").status() == 200);
         if (!instance.process().isAlive()) {
             throw new AssertionError("the application has exited:\n" + Files.readString(instance.log()));
         }

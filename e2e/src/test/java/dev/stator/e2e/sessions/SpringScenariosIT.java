@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.e2e.Release;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +56,25 @@ class SpringScenariosIT {
         try (SessionStore store = SessionStore.up(directory);
                 Instances instances = Instances.start(directory, released.on(store), shop.on(store, INDEX))) {
             MixedAdapters.check(instances);
+        }
+    }
+
+    @Test
+    void runningInstanceFollowsItsCaFile() throws IOException, InterruptedException {
+        Path another = Path.of("../client/src/test/resources/dev/stator/client/fake-node.pem");
+        Path ca = Files.copy(another, directory.resolve("mounted.crt"));
+        try (SessionStore store = SessionStore.up(directory)) {
+            Application shop = SpringShop.withStator(directory, BOOT_4)
+                    .with(List.of("stator.endpoints=" + store.endpoints(), "stator.ca=" + ca));
+            try (Instances instances = Instances.start(directory, shop)) {
+                URI url = instances.url(0);
+                assertThat(new Browser().tryLogin("ada", url).status()).isEqualTo(500);
+
+                Files.copy(store.ca(), ca, StandardCopyOption.REPLACE_EXISTING);
+
+                Browser user = Browser.of("ada", url);
+                assertThat(Browser.served(() -> user.get(url, "/me")).body()).isEqualTo("ada");
+            }
         }
     }
 

@@ -77,7 +77,7 @@ record SpringShop(String classPath) {
         };
     }
 
-    private Application with(List<String> properties) {
+    Application with(List<String> properties) {
         return port -> {
             List<String> command = new ArrayList<>(List.of("java", "-Xmx256m", "-XX:+UseSerialGC"));
             command.addAll(List.of(QUICK_START, "-cp", classPath, "shop.Shop"));
