@@ -156,7 +156,12 @@ final class Scenarios {
 
     private void awaitedDelete() {
         for (int round = 0; round < rounds; round++) {
-            assertThat(runJob("delete?id=" + idOf(visitor()))).isEqualTo("true");
+            String id = idOf(visitor());
+            assertThat(runJob("change?id=" + id))
+                    .as("the job finds the session")
+                    .isEqualTo("true");
+
+            assertThat(runJob("delete?id=" + id)).isEqualTo("true");
         }
     }
 
@@ -169,6 +174,7 @@ final class Scenarios {
     private void job() {
         Browser user = Browser.of("ada", one);
         String id = idOf(user);
+        assertThat(runJob("change?id=" + id)).as("the job finds the session").isEqualTo("true");
         post(user, one, "/idle?seconds=2");
 
         Eventually.await("the end of the session")
