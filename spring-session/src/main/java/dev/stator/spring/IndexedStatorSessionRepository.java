@@ -31,7 +31,7 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
         this.index = new UserIndex(objects, secret, settings.clock());
     }
 
-    /** Reads each session that the index names. It removes no entry, since a login may be under way. */
+    /** Reads each session that the index names. An entry without a session stays, since a login may be under way. */
     @Override
     public Map<String, StatorSession> findByIndexNameAndIndexValue(String indexName, String user) {
         Map<String, StatorSession> sessions = new LinkedHashMap<>();
@@ -48,12 +48,14 @@ public final class IndexedStatorSessionRepository extends StatorSessionRepositor
 
     @Override
     boolean isRecordDue(StatorSession session) {
-        return super.isRecordDue(session)
-                || userOf(session)
-                        .filter(user -> !isIndexed(
-                                        user, session, session.idleTime().ttl())
-                                || !now().isBefore(session.recordedAccess().plus(ACCESS_PRECISION)))
-                        .isPresent();
+        if (super.isRecordDue(session)) {
+            return true;
+        }
+        Optional<String> user = userOf(session);
+        boolean isPrecise = now().isBefore(session.recordedAccess().plus(ACCESS_PRECISION));
+        return user.isPresent()
+                && !(isPrecise
+                        && isIndexed(user.get(), session, session.idleTime().ttl()));
     }
 
     /** Reads again if the patch could outlast the entry of a user who has logged in since the session was read. */

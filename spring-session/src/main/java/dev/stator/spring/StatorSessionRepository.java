@@ -155,10 +155,11 @@ public sealed class StatorSessionRepository implements SessionRepository<StatorS
         String storedId = session.storedId;
         ObjectNode changes = session.changes();
         boolean isInPlace = session.getId().equals(storedId);
-        if (isRequest && (!changes.isEmpty() || !isInPlace || isRecordDue(session))) {
+        if (isRequest) {
+            if (changes.isEmpty() && isInPlace && !isRecordDue(session)) {
+                return;
+            }
             session.setLastAccessedTime(now());
-        } else if (isRequest) {
-            return;
         }
         if (isRequest || session.hasUnsavedAccess()) {
             changes.put(ACCESSED, session.getLastAccessedTime().toEpochMilli());
