@@ -91,7 +91,7 @@ class Sessions {
       }
       await this.#update(this.#baselines.get(session), wanted, deadline);
     };
-    const saved = this.#inTurn(hash, write, isKnown() ? (this.#saves.get(session) ?? null) : undefined);
+    const saved = this.#after(isKnown() ? this.#saves.get(session) : this.#writes.get(hash), hash, write);
     this.#saves.set(session, saved.catch(() => {}));
     return saved;
   }
@@ -140,12 +140,13 @@ class Sessions {
     if (baseline.unconfirmed) await this.#patch(baseline, baseline.unconfirmed, deadline);
     const { hash, fields: known } = baseline;
     const now = Date.now();
-    const left = endOf({ ...wanted, accessed: wanted.accessed ?? now }) - now;
+    const left = (wanted.accessed ?? now) - now + wanted.maxIdle;
     if (left <= 0 && isAccessSet(known, wanted)) return void (await this.#delete(hash, deadline));
     const changes = changesOf(known, wanted, now);
     const ttlSeconds = ttlSecondsOf(Math.max(wanted.maxIdle, left));
     const isLonger = changes.maxIdle > known.maxIdle || left > wanted.maxIdle;
-    const stored = await this.#fieldsForIndex(baseline, isLonger, deadline);
+    const isDue = patchOf(known, changes, wanted, now) !== undefined;
+    const stored = isDue ? await this.#fieldsForIndex(baseline, isLonger, deadline) : known;
     const indexed = await this.#users.cover(hash, { known: stored, changes, ttlSeconds }, deadline);
     const fields = patchOf(known, indexed ? { ...changes, indexed } : changes, wanted, Date.now());
     if (fields) await this.#patch(baseline, { fields, ttlSeconds, writeId: randomUUID() }, deadline);
@@ -229,7 +230,11 @@ class Sessions {
   }
 
   /** Begins a write after the earlier ones, also for an application that does not wait for their callbacks. */
-  #inTurn(hash, write, earlier = this.#writes.get(hash)) {
+  #inTurn(hash, write) {
+    return this.#after(this.#writes.get(hash), hash, write);
+  }
+
+  #after(earlier, hash, write) {
     const deadline = this.#deadline();
     const result = Promise.resolve(earlier).then(() => write(deadline));
     const end = Promise.allSettled([this.#writes.get(hash), result]).then(() => {
