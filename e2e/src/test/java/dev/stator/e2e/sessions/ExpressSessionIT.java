@@ -121,14 +121,7 @@ class ExpressSessionIT {
             Race.Result result = store.raceWhileNodesAreKilled(instances, races);
 
             System.out.println("stator-express-session: " + result);
-            assertThat(result.tabPairs()).isPositive();
-            assertThat(result)
-                    .extracting(
-                            Race.Result::returned,
-                            Race.Result::broken,
-                            Race.Result::loggedOut,
-                            Race.Result::lostAttributes)
-                    .containsOnly(0);
+            result.assertNoUserWasHarmed();
         }
     }
 

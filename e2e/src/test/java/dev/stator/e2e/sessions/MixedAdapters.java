@@ -30,9 +30,6 @@ final class MixedAdapters {
 
         assertThat(devices)
                 .allMatch(device -> served(() -> device.get(released, "/me")).status() == 401);
-        Race.Result race = Race.run(instances, 40);
-        assertThat(List.of(race.returned(), race.broken(), race.loggedOut(), race.lostAttributes()))
-                .as(race.toString())
-                .containsOnly(0);
+        Race.run(instances, 40).assertNoUserWasHarmed();
     }
 }

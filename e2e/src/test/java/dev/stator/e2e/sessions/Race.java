@@ -1,6 +1,7 @@
 package dev.stator.e2e.sessions;
 
 import static dev.stator.e2e.sessions.Browser.served;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.e2e.sessions.Browser.Answer;
 import dev.stator.testkit.Eventually;
@@ -49,7 +50,14 @@ final class Race {
             int loggedOut,
             int tabPairs,
             int lostAttributes,
-            int failedSlowRequests) {}
+            int failedSlowRequests) {
+        void assertNoUserWasHarmed() {
+            assertThat(tabPairs).as(toString()).isPositive();
+            assertThat(List.of(returned, broken, loggedOut, lostAttributes))
+                    .as(toString())
+                    .containsOnly(0);
+        }
+    }
 
     private final Instances instances;
     private final ExecutorService threads = Executors.newCachedThreadPool();

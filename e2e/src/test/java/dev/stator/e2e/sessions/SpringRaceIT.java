@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +31,7 @@ class SpringRaceIT {
             Race.Result result = store.raceWhileNodesAreKilled(instances, RACES);
 
             System.out.println("Spring Boot " + boot + " on Stator: " + result);
-            assertThat(result.tabPairs()).isPositive();
-            assertThat(List.of(result.returned(), result.broken(), result.loggedOut(), result.lostAttributes()))
-                    .containsOnly(0);
+            result.assertNoUserWasHarmed();
         }
     }
 

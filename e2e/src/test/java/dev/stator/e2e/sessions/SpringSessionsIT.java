@@ -80,10 +80,7 @@ class SpringSessionsIT {
     void logoutsWinAndTabsKeepTheirAttributesWhileNodesAreKilled(String boot) throws Exception {
         Race.Result result = store.raceWhileNodesAreKilled(shop(boot), 40);
 
-        assertThat(result.tabPairs()).isPositive();
-        assertThat(List.of(result.returned(), result.broken(), result.loggedOut(), result.lostAttributes()))
-                .as(result.toString())
-                .containsOnly(0);
+        result.assertNoUserWasHarmed();
     }
 
     @TestFactory
