@@ -154,7 +154,7 @@ class IndexedStatorSessionRepositoryTest {
 
     @Test
     void userBeyondTheLimitOfFieldsLogsInAndIsFoundAlsoAfterTheFirstPageHasExpired() {
-        store.fieldsMax = 40;
+        store.pageFieldsMax = 40;
         List<String> first =
                 Stream.generate(() -> logIn(sessions, "ada")).limit(40).toList();
         store.pass(Duration.ofMinutes(60));
@@ -187,7 +187,7 @@ class IndexedStatorSessionRepositoryTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void indexNamesEveryLiveSession(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        store.fieldsMax = 16;
+        store.pageFieldsMax = 16;
         List<Duration> idleTimes = List.of(Duration.ofMinutes(10), IDLE, Duration.ofHours(9), Duration.ofSeconds(-1));
         List<String> ids = new ArrayList<>(List.of(logIn(sessions, "ada")));
         List<StatorSession> requests = new ArrayList<>();

@@ -12,11 +12,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.Predicate;
-import org.springframework.session.UuidSessionIdGenerator;
 
 /** Objects whose fields expire and are renewed as docs/API.md says, by a clock that the test sets. */
 final class MemoryObjects implements SessionObjects {
+    private static final int FIELDS_MAX = 1_000;
+
     private record Field(JsonNode value, Instant expires) {
         Field renewedUntil(Instant time) {
             return time.isAfter(expires) ? new Field(value, time) : this;
@@ -30,19 +33,23 @@ final class MemoryObjects implements SessionObjects {
     final List<Object> events = new ArrayList<>();
     Instant now = Instant.parse("2030-03-04T10:00:00Z");
     int reads;
-    int fieldsMax = 1_000;
+
+    /** A test may make the pages of the index small. Their directories keep the limit of a real store. */
+    int pageFieldsMax = FIELDS_MAX;
+
     Predicate<String> failsPatchOf = name -> false;
 
     /** Runs once, after the next patch has been sent and before it is applied. */
     Runnable duringNextPatch = () -> {};
 
+    private final SplittableRandom ids = new SplittableRandom(1);
     private final Map<String, Map<String, Field>> objects = new HashMap<>();
 
     StatorSessionRepository.Settings settings(Duration idle) {
         AttributeCodec codec =
                 new AttributeCodec(AttributeCodec.javaSerialization(getClass().getClassLoader()));
         return new StatorSessionRepository.Settings(
-                idle, codec, UuidSessionIdGenerator.getInstance(), events::add, () -> now);
+                idle, codec, () -> new UUID(ids.nextLong(), ids.nextLong()).toString(), events::add, () -> now);
     }
 
     void pass(Duration time) {
@@ -82,7 +89,7 @@ final class MemoryObjects implements SessionObjects {
         Map<String, Field> object = new HashMap<>(live(name));
         fields.properties().forEach(field -> object.put(field.getKey(), new Field(field.getValue(), now.plus(ttl))));
         object.values().removeIf(field -> field.value().isNull());
-        if (object.size() > fieldsMax) {
+        if (object.size() > (name.endsWith("+") ? FIELDS_MAX : pageFieldsMax)) {
             return false;
         }
         objects.put(name, object);
