@@ -227,7 +227,7 @@ final class Node {
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
         watchRebalanceSettings(background);
         kernel.start(directory.ring());
-        engine.disk(disk.last().share());
+        engine.disk(disk.last());
         engine.pace(background);
         log.info(
                 "node started name={} store={} storeId={} shards={} tls={} https={} internode={} admin={}",
@@ -293,7 +293,7 @@ final class Node {
             return;
         }
         kernel.disk(disk.measure());
-        engine.disk(disk.last().share());
+        engine.disk(disk.last());
         try {
             reserve.review();
         } catch (IOException e) {

@@ -547,13 +547,15 @@ public final class Records {
     }
 
     /**
-     * Tells the storage what a delete or a drop leaves behind on disk, once it is applied and compaction can see it.
-     * Other writes fill the disk too, and so cause compaction by themselves.
+     * Tells the storage what a delete, a drop or a much smaller value leaves behind on disk, once it is applied and
+     * compaction can see it. Other writes fill the disk too, and so cause compaction by themselves.
      */
     private record Deletion(Storage storage, Table table, Key key, long bytes, Storage.Progress next)
             implements Storage.Progress {
         /** About what a record takes on disk beside its key and values. */
         private static final int RECORD_BYTES = 64;
+
+        private static final int SHRINKAGE_MIN = 4;
 
         /** Returns {@code progress} itself if the write deletes nothing. */
         static Storage.Progress watched(
@@ -563,11 +565,13 @@ public final class Records {
                 @Nullable StoredRecord before,
                 StoredRecord after,
                 Storage.Progress progress) {
-            if (before == null || after.state().valueSize() > 0) {
+            long left = after.state().valueSize();
+            if (before == null || left * SHRINKAGE_MIN > before.state().valueSize()) {
                 return progress;
             }
-            long bytes =
-                    before.state().valueSize() + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
+            long bytes = before.state().valueSize()
+                    - left
+                    + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
             return bytes == 0 ? progress : new Deletion(storage, table, key, bytes, progress);
         }
 

@@ -39,7 +39,7 @@ final class BackgroundLimiter {
                     Math.max(1, now.nanos() - before.nanos()) / 1e9,
                     now.backgroundBytes() - before.backgroundBytes(),
                     now.loggedBytes() - before.loggedBytes(),
-                    isSet("rocksdb.actual-delayed-write-rate") || isSet("rocksdb.is-write-stopped")));
+                    database.number("actual-delayed-write-rate") > 0 || database.number("is-write-stopped") > 0));
             before = now;
         }
         limiter.setBytesPerSecond(BackgroundRate.UNLIMITED);
@@ -52,9 +52,5 @@ final class BackgroundLimiter {
                 System.nanoTime(),
                 limiter.getTotalBytesThrough(),
                 database.log().loggedBytes());
-    }
-
-    private boolean isSet(String property) {
-        return database.property(property).orElse(0) > 0;
     }
 }

@@ -1,29 +1,19 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.kernel.DiskUse;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.LongSupplier;
 
 /**
- * Decides which records go to blob files, and when their garbage is collected ({@link BlobFiles}).
+ * Decides when the garbage of blob files is collected, and how much of it ({@link BlobFiles}).
  *
  * @param tableBytes the size of the tables of records
  * @param blobBytes the size of the blob files, with their garbage
  * @param garbageBytes the blobs that no table refers to
  * @param files the number of blob files
- * @param usedShare how full the disk is, 0 to 1
  */
-record BlobPolicy(
-        RocksOptions options, long tableBytes, long blobBytes, long garbageBytes, long files, double usedShare) {
-    /** A record of this size is worth a disk read of its own, in a database of any size. */
-    static final long LARGE_BYTES = 32 * 1024;
-
-    /** A blob costs about 70 bytes more than a record in a table. */
-    private static final long SMALL_BYTES = 512;
-
-    /** A scan needs a disk read for each blob. A disk of 3,000 reads a second makes so many in 23 minutes. */
-    private static final long SMALL_BLOBS_MAX = 4 << 20;
-
+record BlobPolicy(RocksOptions options, long tableBytes, long blobBytes, long garbageBytes, long files, DiskUse disk) {
     private static final double GARBAGE_SHARE_MIN = 0.02;
     private static final double GARBAGE_SHARE_THOROUGH = 0.05;
 
@@ -31,66 +21,8 @@ record BlobPolicy(
     private static final double GARBAGE_SHARE_MAX = 0.27;
 
     private static final double FULL_SHARE = 0.9;
-    private static final double OLDEST_SHARE_MAX = 0.5;
-    private static final int COLLECTED_BYTES_PER_TABLE_BYTE = 32;
-    private static final int SHRUNK_TABLES = 32;
-    private static final double FITTING_SHARE_MIN = 0.25;
+    private static final int FREE_BYTES_PER_COLLECTED_BYTE = 3;
     private static final long FILES_ALWAYS_ALLOWED = 1024;
-    private static final long SHRINKAGE_MAX = 16;
-    private static final long SHRUNK_TABLE_BYTES_MIN = 1 << 20;
-    private static final long SHRUNK_BUFFER_BYTES_MIN = 32 << 20;
-    private static final int BUFFERS_PER_DATABASE = 32;
-
-    Sizes sizes() {
-        return new Sizes(options, blobBytesMin(), writeBufferBytes(), shrinkage(), bytesPerTable());
-    }
-
-    /**
-     * The size from which a record goes to a blob file. A database that fits into the block cache keeps small records
-     * there. In a larger one the size grows with the data, so that scans stay fast where they take long.
-     */
-    long blobBytesMin() {
-        long live = liveBytes();
-        if (live <= options.blockCacheBytes()) {
-            return LARGE_BYTES;
-        }
-        return Math.max(SMALL_BYTES, Math.min(Long.highestOneBit(live / SMALL_BLOBS_MAX), LARGE_BYTES));
-    }
-
-    /**
-     * The size of a flush. Where blobs hold the data, a large flush saves little compaction. It only takes space for
-     * its log and for garbage that is not known yet, so it is a small part of the data then.
-     */
-    private long writeBufferBytes() {
-        long part = Math.max(SHRUNK_BUFFER_BYTES_MIN, Long.highestOneBit(liveBytes() / BUFFERS_PER_DATABASE));
-        return shrinkage() == 1 ? options.writeBufferBytes() : Math.min(options.writeBufferBytes(), part);
-    }
-
-    private long liveBytes() {
-        return tableBytes + blobBytes - garbageBytes;
-    }
-
-    /**
-     * By how much tables and levels are smaller than without blobs: a power of two. A flush whose values go to a blob
-     * file writes a small table. With a base level of the usual size, each compaction of a few such tables would
-     * rewrite many times as many keys.
-     */
-    long shrinkage() {
-        long most = Math.min(SHRINKAGE_MAX, options.tableBytes() / SHRUNK_TABLE_BYTES_MIN);
-        return Long.highestOneBit(Math.max(1, Math.min(most, 1 + blobBytes / Math.max(1, tableBytes))));
-    }
-
-    /** The size of one table. A step of a collection copies the blobs of whole tables, so there are not too few. */
-    private long bytesPerTable() {
-        long shrunk = options.tableBytes() / shrinkage();
-        long part = Math.max(SHRUNK_TABLE_BYTES_MIN, Long.highestOneBit(tableBytes / SHRUNK_TABLES));
-        return shrinkage() == 1 ? shrunk : Math.min(shrunk, part);
-    }
-
-    /** The limit of the tables that one step of a collection reads. */
-    long stepBytesMax() {
-        return options.compactionBytesMax() / shrinkage();
-    }
 
     /**
      * How soon to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage,
@@ -100,7 +32,7 @@ record BlobPolicy(
      * the upper levels counts as an overwrite here, up to as much garbage as is known. A store that only grows has
      * none, and collects nothing.
      *
-     * @param isThorough whether much was deleted at once, so that one collection frees it for good
+     * @param isThorough whether partitions were dropped, so that one collection frees their space for good
      * @param upperTableBytes the size of the tables above the last level; it takes a list of all tables
      */
     Urgency urgency(boolean isThorough, LongSupplier upperTableBytes) {
@@ -117,7 +49,7 @@ record BlobPolicy(
     }
 
     private double allowedGarbageBytes(double shareMax) {
-        return Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - usedShare, shareMax)) * (tableBytes + blobBytes);
+        return Math.max(GARBAGE_SHARE_MIN, Math.min(FULL_SHARE - disk.share(), shareMax)) * (tableBytes + blobBytes);
     }
 
     /**
@@ -127,7 +59,7 @@ record BlobPolicy(
      */
     long newestCollected(NavigableMap<Long, Long> bytesByNumber) {
         long newest = 0;
-        long left = (long) (options.stagger() * oldestShare() * blobBytes);
+        long left = (long) (options.stagger() * collectedBytes());
         for (Map.Entry<Long, Long> file : bytesByNumber.entrySet()) {
             left -= file.getValue();
             if (left < 0 && newest > 0) {
@@ -138,19 +70,26 @@ record BlobPolicy(
         return newest;
     }
 
-    /**
-     * The share of the blobs that one collection takes. It rewrites all tables, so it takes several times as many bytes
-     * of blobs as they have, and keeps up with the garbage at any size. It takes no more than that, or than one
-     * compaction may read, since a few tables cannot be divided into many steps.
-     */
-    private double oldestShare() {
-        long bytes = Math.max(options.compactionBytesMax(), COLLECTED_BYTES_PER_TABLE_BYTE * tableBytes);
-        return Math.min(OLDEST_SHARE_MAX, Math.min((double) bytes / Math.max(1, blobBytes), fittingShare()));
+    /** Into how many spans a collection divides the ring. */
+    int steps() {
+        return options.compactionsFor(Math.max(tableBytes, collectedBytes()));
     }
 
-    /** Collected files need free space for their live blobs, of which they take about a third. */
-    private double fittingShare() {
-        return (1 - usedShare) / 3 * (tableBytes + blobBytes) / Math.max(1, blobBytes);
+    /**
+     * The size of the blob files that one collection takes:
+     *
+     * <ul>
+     *   <li>The older half has most of the garbage. Large tables make more files worth while, since a collection
+     *       rewrites all tables.
+     *   <li>A compaction copies the blobs of whole tables, so each table allows as much as one compaction may read.
+     *   <li>The copies need free space, since the files are deleted only after the last step.
+     * </ul>
+     */
+    private long collectedBytes() {
+        long worthwhile = blobBytes / 2 + tableBytes;
+        long divisible = options.compactionBytesMax() * Math.max(1, tableBytes / options.tableBytes());
+        long fitting = (disk.capacityBytes() - disk.usedBytes()) / FREE_BYTES_PER_COLLECTED_BYTE;
+        return Math.max(1, Math.min(worthwhile, Math.min(divisible, fitting)));
     }
 
     /**
@@ -158,8 +97,8 @@ record BlobPolicy(
      * collection writes a file for each table, so it lowers their number only if it takes more than that.
      */
     private boolean hasTooManyFiles() {
-        double tables = (double) tableBytes / bytesPerTable();
-        double needed = 2 * tables / oldestShare() + 2.0 * blobBytes / writeBufferBytes();
-        return files > FILES_ALWAYS_ALLOWED + needed && fittingShare() >= FITTING_SHARE_MIN;
+        double tables = (double) tableBytes / options.tableBytes();
+        double collections = Math.max(1, (double) blobBytes / collectedBytes());
+        return files > FILES_ALWAYS_ALLOWED + 2 * tables * collections + 2.0 * blobBytes / options.writeBufferBytes();
     }
 }

@@ -35,22 +35,13 @@ record Memtables(long bytes, int perFlush, int most) {
         return new Memtables(writeBufferBytes / perFlush, perFlush, perFlush * writeBuffersMax);
     }
 
-    /**
-     * Returns smaller memtables.
-     *
-     * @param share of their size, for which more of them are allowed
-     * @param stagger see {@link RocksOptions}
-     */
-    Memtables scaled(double share, double stagger) {
-        return new Memtables((long) (bytes * share * stagger), perFlush, (int) (most / share));
-    }
-
-    long flushBytes() {
-        return bytes * perFlush;
+    /** @param stagger see {@link RocksOptions} */
+    Memtables staggered(double stagger) {
+        return new Memtables((long) (bytes * stagger), perFlush, most);
     }
 
     long baseLevelBytes() {
-        return FLUSHES_PER_BASE_LEVEL * flushBytes();
+        return FLUSHES_PER_BASE_LEVEL * bytes * perFlush;
     }
 
     /** A large value or an index build soon fills a small memtable. With two, the next write would wait for a flush. */

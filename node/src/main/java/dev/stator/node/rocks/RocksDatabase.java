@@ -11,18 +11,22 @@ import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Holder;
+import org.rocksdb.LevelMetaData;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
-import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Range;
 import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
@@ -30,6 +34,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.TableProperties;
 
 /**
  * The RocksDB of one node. Owns all native objects and frees them in the right order. {@link Tuning} has the options.
@@ -45,10 +50,10 @@ final class RocksDatabase implements AutoCloseable {
     private final RecordScans scans;
     private final PrefixScan prefixes;
     private final DatabaseFiles files;
-    private final RecordFiles recordFiles;
+    private final Path path;
     private final RateLimiter rateLimiter;
-    private final AtomicLong rangeCompactions = new AtomicLong();
     private final boolean toleratesDamage;
+    private volatile boolean isEnding;
     private boolean isClosed;
 
     /**
@@ -92,6 +97,7 @@ final class RocksDatabase implements AutoCloseable {
     private RocksDatabase(DataDirectory directory, RocksOptions options, boolean buffersLog, boolean toleratesDamage)
             throws RocksDBException, IOException {
         this.toleratesDamage = toleratesDamage;
+        this.path = directory.database();
         try {
             SyncedMark mark = own(new SyncedMark(directory.syncedMark()));
             ManifestMark manifest = own(new ManifestMark(directory.database(), directory.manifestMark()));
@@ -113,10 +119,9 @@ final class RocksDatabase implements AutoCloseable {
             readOptions = own(new ReadOptions());
             compactOptions = own(new CompactRangeOptions()
                     .setExclusiveManualCompaction(false) // writes go on, and need compaction too
-                    .setCanceled(false)); // otherwise a running compaction does not see a later change
+                    .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized));
             files = new DatabaseFiles(directory.database());
             files.requireWholeFiles(database);
-            recordFiles = new RecordFiles(database, handle(Family.RECORDS), directory.database());
             directory.databaseCreated();
             manifest.update(database);
 
@@ -181,10 +186,6 @@ final class RocksDatabase implements AutoCloseable {
         return rateLimiter;
     }
 
-    RecordFiles recordFiles() {
-        return recordFiles;
-    }
-
     PrefixScan prefixes() {
         return prefixes;
     }
@@ -201,25 +202,66 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** Flushes and compacts the keys between these, which frees the space of deleted records. Null means no bound. */
+    /** A numeric property of the records, without the prefix {@code rocksdb.}; 0 once the database is closed. */
+    long number(String name) {
+        return property("rocksdb." + name).orElse(0);
+    }
+
+    void flush() throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions()) {
+            database.flush(waiting, List.copyOf(families.values()));
+        }
+    }
+
+    /** Flushes, and rewrites each table that has keys between these. Null means no bound. */
     void compact(Family family, byte @Nullable [] first, byte @Nullable [] end) throws RocksDBException {
         database.compactRange(handle(family), first, end, compactOptions);
-        rangeCompactions.incrementAndGet();
     }
 
-    /** How often {@link #compact} has ended. It leaves garbage in blob files, which {@link BlobFiles} then frees. */
-    long rangeCompactions() {
-        return rangeCompactions.get();
+    void compactRecords(Span span) throws RocksDBException {
+        compact(Family.RECORDS, RecordKey.before(span.first()), RecordKey.after(span.last()));
     }
 
-    /** Changes options of a family until the database closes. RocksDB writes them to a file, so a full disk fails. */
-    void change(Family family, MutableColumnFamilyOptions options) throws RocksDBException {
-        database.setOptions(handle(family), options);
+    /** Lets compactions copy the live blobs of the oldest files. RocksDB saves its options, so a full disk fails. */
+    void copyBlobs(double oldestShare, long readAheadBytes) throws RocksDBException {
+        database.setOptions(MutableColumnFamilyOptions.builder()
+                .setEnableBlobGarbageCollection(oldestShare > 0)
+                .setBlobGarbageCollectionAgeCutoff(oldestShare)
+                .setBlobCompactionReadaheadSize(readAheadBytes)
+                .build());
     }
 
-    void limitLog(long bytes) throws RocksDBException {
-        database.setDBOptions(
-                MutableDBOptions.builder().setMaxTotalWalSize(bytes).build());
+    /** The size of the tables of records above the last level. */
+    long upperTableBytes() {
+        List<LevelMetaData> levels = database.getColumnFamilyMetaData().levels();
+        return levels.stream()
+                .limit(levels.size() - 1L)
+                .mapToLong(LevelMetaData::size)
+                .sum();
+    }
+
+    /** The size of each blob file by its number. RocksDB names a file as {@code /000123.blob}. */
+    NavigableMap<Long, Long> blobFiles() throws RocksDBException {
+        NavigableMap<Long, Long> bytes = new TreeMap<>();
+        for (String name : database.getLiveFiles(false).files) {
+            if (name.endsWith(".blob")) {
+                long number = Long.parseLong(name.substring(1, name.indexOf('.')));
+                bytes.put(number, path.resolve(name.substring(1)).toFile().length());
+            }
+        }
+        return bytes;
+    }
+
+    /** The first key of each table whose average record is large enough for a blob file. */
+    Stream<byte[]> tablesWithLargeValues() throws RocksDBException {
+        Map<String, TableProperties> properties = database.getPropertiesOfAllTables();
+        return database.getLiveFilesMetaData().stream()
+                .filter(file -> {
+                    TableProperties table = properties.get(file.path() + file.fileName());
+                    return table != null
+                            && table.getRawValueSize() > RocksOptions.BLOB_BYTES_MIN * table.getNumEntries();
+                })
+                .map(LiveFileMetaData::smallestKey);
     }
 
     /** The name of the first note that begins with {@code prefix}. */
@@ -244,9 +286,14 @@ final class RocksDatabase implements AutoCloseable {
         return database.getLongProperty(handle(Family.HINTS), "rocksdb.live-sst-files-size");
     }
 
-    /** Makes a running {@link #compact}, and each later one, fail soon. Any thread. */
-    void endCompaction() {
-        compactOptions.setCanceled(true);
+    /** Makes each running and each later flush or compaction fail soon. The log keeps all writes. Any thread. */
+    void endBackgroundWork() {
+        isEnding = true;
+        database.cancelAllBackgroundWork(false);
+    }
+
+    boolean isEnding() {
+        return isEnding;
     }
 
     /** Fails if files of the database were deleted. One thread at a time. */
@@ -296,10 +343,8 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Keys are hashed, so each span has as large a share of the blobs as of the tables. */
     private double blobBytesPerTableByte() {
-        long blobs = property("rocksdb.live-blob-file-size").orElse(0)
-                - property("rocksdb.live-blob-file-garbage-size").orElse(0);
-        return (double) blobs
-                / Math.max(1, property("rocksdb.live-sst-files-size").orElse(0));
+        long blobs = number("live-blob-file-size") - number("live-blob-file-garbage-size");
+        return (double) blobs / Math.max(1, number("live-sst-files-size"));
     }
 
     /**

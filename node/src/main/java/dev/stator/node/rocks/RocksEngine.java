@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.kernel.StoreSettings.Durability;
 import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.BootCounter;
@@ -73,8 +74,8 @@ public final class RocksEngine implements AutoCloseable {
         this.readPool = new ReadPool(options.readThreads(), options.queuedReadsMax());
         this.scanPool = new ReadPool(SCAN_THREADS, QUEUED_SCANS_MAX);
         this.indexBuilder = new IndexBuilder(database.index(), database.scans(), partitions());
-        this.space = new SpaceReclaimer(database);
         this.blobs = new BlobFiles(database, options);
+        this.space = new SpaceReclaimer(database, options, blobs);
         this.limiter = new BackgroundLimiter(database);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
     }
@@ -221,6 +222,7 @@ public final class RocksEngine implements AutoCloseable {
             indexBuilder.close();
             groupCommit.close();
             limiter.close();
+            database.endBackgroundWork();
             space.close();
             blobs.close();
             ringSaver.shutdown();
@@ -273,10 +275,10 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /** Takes a measurement of the disk: the fuller it is, the sooner the space of deleted records is freed. */
-    public void disk(double usedShare) {
-        space.disk(usedShare);
-        blobs.disk(usedShare);
-        indexBuilder.disk(usedShare);
+    public void disk(DiskUse use) {
+        space.disk(use.share());
+        blobs.disk(use);
+        indexBuilder.disk(use.share());
     }
 
     /**

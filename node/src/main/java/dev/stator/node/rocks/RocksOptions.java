@@ -31,6 +31,9 @@ public record RocksOptions(
         long groupBytesMax,
         Duration bufferedSyncDelay,
         double stagger) {
+    /** A record of this size goes to a blob file, in a database of any size. docs/BENCHMARKS.md has the reasons. */
+    static final long BLOB_BYTES_MIN = 4096;
+
     private static final long MIB = 1024 * 1024;
     private static final int TABLES_PER_DISK_MIN = 256;
     private static final int TABLES_PER_DISK = 4096;
@@ -86,5 +89,19 @@ public record RocksOptions(
     /** The limit of the tables that one compaction reads. RocksDB does not count the blobs that it copies. */
     long compactionBytesMax() {
         return TABLES_COMPACTED_MAX * tableBytes;
+    }
+
+    /** Into how many spans of the ring a compaction of so many bytes is divided: a power of two. */
+    int compactionsFor(long bytes) {
+        return Integer.highestOneBit((int) Math.max(1, bytes / compactionBytesMax()));
+    }
+
+    Memtables memtables(Family family) {
+        return Memtables.of(family, writeBufferBytes, writeBuffersMax).staggered(stagger);
+    }
+
+    /** The limit of the write-ahead log. Beyond it RocksDB flushes the families that need its oldest file. */
+    long logBytesMax() {
+        return (long) ((writeBuffersMax + 1) * writeBufferBytes * stagger);
     }
 }

@@ -11,21 +11,26 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the disk space of deleted records while the node runs. RocksDB frees it by compaction, which it begins where
- * much is written, and a full disk takes few writes:
+ * Frees the disk space of deleted records. RocksDB frees it by compaction, which it begins where many bytes are
+ * written, and a tombstone has few:
  *
  * <ol>
  *   <li>The batch that drops a partition has a note with its span. The span is compacted soon, and the note deleted.
  *   <li>Loops count the deleted bytes in each of the {@value #STRETCHES} stretches of the ring, and in the hints. A
  *       note keeps the counts over restarts.
- *   <li>While the disk fills up, the stretch with the largest deleted share is compacted, if that is a fifth. So a
- *       freed byte costs about five rewritten ones at most. A node that refuses work takes a fiftieth too.
- *   <li>One stretch is compacted after another, since compaction writes what is left before it deletes the old tables.
+ *   <li>The span with the largest deleted share is compacted, if that is a third. So a freed byte costs two rewritten
+ *       ones at most. A filling disk takes a fifth too, and a node that refuses work a fiftieth.
+ *   <li>A span has many tables, since its compaction rewrites those at its ends too. On a filling disk it is one
+ *       stretch, since compaction writes what is left before it deletes the old tables.
+ *   <li>Tables in which an older release has kept large values are compacted too, which moves these to blob files. An
+ *       overwrite of such a value adds only a key to the tables, and so would cause no compaction either.
  *   <li>After each, compaction rests for {@value #REST} times as long as it worked, unless the node refuses work.
  * </ol>
  *
@@ -47,20 +52,26 @@ final class SpaceReclaimer {
     /** A restart may forget this many deleted bytes. */
     private static final long UNSAVED_BYTES_MAX = 1 << 20;
 
+    private static final double DELETED_SHARE = 1.0 / 3;
     private static final double DELETED_SHARE_FILLING = 0.2;
     private static final double DELETED_SHARE_REFUSING = 0.02;
     private static final int REST = 9;
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RocksDatabase database;
+    private final RocksOptions options;
+    private final BlobFiles blobs;
     private final AtomicLongArray deletedBytes = new AtomicLongArray(HINTS + 1);
     private final long[] savedBytes = new long[HINTS + 1];
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Worker.daemons("rocks-space"));
+    private int convertedStretches;
     private volatile double usedShare;
 
-    SpaceReclaimer(RocksDatabase database) {
+    SpaceReclaimer(RocksDatabase database, RocksOptions options, BlobFiles blobs) {
         this.database = database;
+        this.options = options;
+        this.blobs = blobs;
     }
 
     void start() {
@@ -93,7 +104,7 @@ final class SpaceReclaimer {
         boolean hasWorked = reclaimNext();
         long rest = usedShare < DiskThresholds.SCARCE_SHARE ? REST * (System.nanoTime() - begun) : 0;
         saveCounts();
-        runAfter(hasWorked ? rest : LOOK_NANOS);
+        runAfter(hasWorked ? rest : rest + LOOK_NANOS);
     }
 
     /** An applied write has deleted a record, or its values. Any thread. */
@@ -116,12 +127,12 @@ final class SpaceReclaimer {
         usedShare = share;
     }
 
-    /** Compacts one span or stretch; false if none is due. Blocks, for minutes on a large disk. */
+    /** Compacts one span, or the hints; false if nothing is due. Blocks, for minutes on a large disk. */
     synchronized boolean reclaimNext() {
         try {
-            return reclaimDropped() || usedShare >= DiskThresholds.FILLING_SHARE && reclaimDeleted();
+            return reclaimDropped() || reclaimDeleted() || convertTables();
         } catch (RocksDBException e) {
-            if (!thread.isShutdown()) {
+            if (!database.isEnding()) {
                 log.warn("the space of deleted records cannot be freed yet: {}", e.getMessage());
             }
             return false;
@@ -135,52 +146,100 @@ final class SpaceReclaimer {
             return false;
         }
         ByteBuffer positions = ByteBuffer.wrap(note);
-        compact(new Span(positions.getLong(), positions.getLong()));
+        Span span = new Span(positions.getLong(), positions.getLong());
+        database.compactRecords(span);
+        if (isFilling()) { // one partition's metadata is a small part of a table
+            compactMetadata(span);
+        }
+        blobs.partitionDropped();
         database.writeNote(name, null);
         return true;
     }
 
     private boolean reclaimDeleted() throws RocksDBException {
+        int spans = isFilling() ? STRETCHES : options.compactionsFor(database.number("live-sst-files-size"));
+        int width = STRETCHES / Math.min(spans, STRETCHES);
         int best = -1;
-        double bestShare = usedShare < DiskThresholds.SCARCE_SHARE ? DELETED_SHARE_FILLING : DELETED_SHARE_REFUSING;
-        for (int stretch = 0; stretch <= HINTS; stretch++) {
-            long deleted = deletedBytes.get(stretch);
-            double share = deleted == 0 ? 0 : (double) deleted / Math.max(1, storedBytes(stretch));
+        double bestShare = deletedShareMin();
+        for (int first = 0; first <= HINTS; first += width) {
+            double share = deletedShare(first, width);
             if (share >= bestShare) {
-                best = stretch;
+                best = first;
                 bestShare = share;
             }
         }
         if (best < 0) {
             return false;
         }
-        long deleted = deletedBytes.get(best); // what is deleted from now on is compacted another time
+        long[] deleted = counts(best, width); // what is deleted from now on is compacted another time
+        database.flush(); // of all families, which frees the log too
         if (best == HINTS) {
             database.compact(Family.HINTS, null, null);
         } else {
-            compact(Span.of(best, STRETCHES));
+            database.compactRecords(span(best, width));
+            compactMetadata(span(best, width));
         }
-        deletedBytes.addAndGet(best, -deleted);
+        for (int i = 0; i < deleted.length; i++) {
+            deletedBytes.addAndGet(best + i, -deleted[i]);
+        }
         return true;
     }
 
-    private long storedBytes(int stretch) throws RocksDBException {
-        return stretch == HINTS ? database.hintBytes() : database.recordBytes(Span.of(stretch, STRETCHES));
+    private double deletedShareMin() {
+        if (usedShare >= DiskThresholds.SCARCE_SHARE) {
+            return DELETED_SHARE_REFUSING;
+        }
+        return isFilling() ? DELETED_SHARE_FILLING : DELETED_SHARE;
     }
 
-    /** The metadata is the smaller part, and waits for RocksDB's own compaction while the disk has room. */
-    private void compact(Span span) throws RocksDBException {
-        database.compact(Family.RECORDS, RecordKey.before(span.first()), RecordKey.after(span.last()));
-        if (usedShare >= DiskThresholds.FILLING_SHARE) {
-            database.compact(Family.NOTES, IndexKey.before(span.first()), IndexKey.after(span.last()));
+    /** While the disk has room, less than a write buffer counts as one: RocksDB would not even have flushed it. */
+    private double deletedShare(int first, int width) throws RocksDBException {
+        long deleted = LongStream.of(counts(first, width)).sum();
+        if (deleted == 0) {
+            return 0;
         }
+        long stored = first == HINTS ? database.hintBytes() : database.recordBytes(span(first, width));
+        return (double) deleted / Math.max(isFilling() ? 1 : options.writeBufferBytes(), stored);
+    }
+
+    private long[] counts(int first, int width) {
+        return IntStream.range(first, Math.min(first + width, HINTS + 1))
+                .mapToLong(deletedBytes::get)
+                .toArray();
+    }
+
+    private static Span span(int first, int width) {
+        return Span.of(first / width, STRETCHES / width);
+    }
+
+    private void compactMetadata(Span span) throws RocksDBException {
+        database.compact(Family.NOTES, IndexKey.before(span.first()), IndexKey.after(span.last()));
+    }
+
+    /** A blob takes a little more space than a value in a table, so a filling disk waits. */
+    private boolean convertTables() throws RocksDBException {
+        if (convertedStretches == STRETCHES || isFilling()) {
+            return false;
+        }
+        int next = database.tablesWithLargeValues()
+                .mapToInt(firstKey -> Math.max(convertedStretches, Byte.toUnsignedInt(firstKey[0])))
+                .min()
+                .orElse(STRETCHES);
+        convertedStretches = Math.min(next + 1, STRETCHES);
+        if (next < STRETCHES) {
+            database.compactRecords(Span.of(next, STRETCHES));
+        }
+        return next < STRETCHES;
+    }
+
+    private boolean isFilling() {
+        return usedShare >= DiskThresholds.FILLING_SHARE;
     }
 
     private synchronized void saveCounts() {
-        long[] counts = new long[savedBytes.length];
+        long[] counts = counts(0, HINTS + 1);
         long unsaved = 0;
         for (int stretch = 0; stretch <= HINTS; stretch++) {
-            counts[stretch] = deletedBytes.get(stretch);
             unsaved += Math.abs(counts[stretch] - savedBytes[stretch]);
         }
         if (unsaved <= UNSAVED_BYTES_MAX) {
@@ -196,10 +255,9 @@ final class SpaceReclaimer {
         }
     }
 
-    /** Ends a running compaction, and saves the counts. */
+    /** Saves the counts. It waits for a running compaction, so {@link RocksDatabase#endBackgroundWork} comes first. */
     void close() throws InterruptedException {
         thread.shutdownNow(); // shutdown would wait for the next turn
-        database.endCompaction();
         while (!thread.awaitTermination(1, TimeUnit.MINUTES)) {
             log.warn("still waiting for a compaction to end");
         }

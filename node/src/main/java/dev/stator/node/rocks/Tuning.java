@@ -48,7 +48,9 @@ import org.rocksdb.WALRecoveryMode;
  *       leaves.
  *   <li><b>Tables of their own for each index</b> among the notes. A table with a few entries of both would overlap
  *       most of the next level, and each compaction during a move would rewrite that level.
- *   <li><b>Records in blob files</b> ({@link BlobFiles}): compaction rewrites their keys alone.
+ *   <li><b>Large records in blob files</b>: compaction rewrites their keys alone.
+ *   <li><b>The kernel's read-ahead</b>, which RocksDB turns off by default. A scan reads each blob file in order, and
+ *       would need a disk read for each blob.
  *   <li><b>Compression of the last level and of blobs</b>, which hold nine tenths of the data. Tables of other levels
  *       are soon rewritten. Leaves and notes are mostly hashes, which do not shrink.
  *   <li><b>Tables that mostly say what is deleted</b> are compacted at once: each scan would read over them.
@@ -74,14 +76,12 @@ final class Tuning implements AutoCloseable {
 
     private final Deque<AbstractNativeReference> natives = new ArrayDeque<>(); // the newest first
     private final RocksOptions options;
-    private final Sizes sizes;
     private final long blobCacheBytes;
     private final Cache blockCache;
     private final RateLimiter rateLimiter = own(new RateLimiter(BackgroundRate.UNLIMITED, REFILL_MICROS));
 
     Tuning(RocksOptions options) {
         this.options = options;
-        this.sizes = Sizes.of(options);
         this.blobCacheBytes = options.blockCacheBytes() / BLOB_CACHE_DIVISOR;
         this.blockCache = own(new HyperClockCache(options.blockCacheBytes() - blobCacheBytes, 0, 0, false));
     }
@@ -92,6 +92,7 @@ final class Tuning implements AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 .setMaxBackgroundJobs(options.backgroundJobs())
                 .setMaxOpenFiles(-1)
+                .setAdviseRandomOnOpen(false)
                 .setBytesPerSync(MIB)
                 .setRateLimiter(rateLimiter)
                 .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
@@ -101,10 +102,10 @@ final class Tuning implements AutoCloseable {
                 .setEnablePipelinedWrite(false)
                 .setManualWalFlush(buffersLog)
                 .setRecycleLogFileNum(
-                        buffersLog ? sizes.memtables(Family.RECORDS).perFlush() + 1 : 0) // one for each memtable
+                        buffersLog ? options.memtables(Family.RECORDS).perFlush() + 1 : 0) // one for each memtable
                 .setAvoidUnnecessaryBlockingIO(true)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setMaxTotalWalSize(sizes.logBytesMax())
+                .setMaxTotalWalSize(options.logBytesMax())
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
@@ -121,7 +122,7 @@ final class Tuning implements AutoCloseable {
             case RECORDS ->
                 readByKey(leveled(family, withBlobCache()))
                         .setEnableBlobFiles(true)
-                        .setMinBlobSize(sizes.blobBytesMin())
+                        .setMinBlobSize(RocksOptions.BLOB_BYTES_MIN)
                         .setBlobFileSize(options.tableBytes())
                         .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
             case HINTS -> readByKey(leveled(family, own(new ColumnFamilyOptions())));
@@ -150,13 +151,13 @@ final class Tuning implements AutoCloseable {
         all.setTablePropertiesCollectorFactory(
                 List.of(own(TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                         0, 0, DELETED_SHARE)))); // without a window
-        Memtables memtables = sizes.memtables(family);
+        Memtables memtables = options.memtables(family);
         return own(new ColumnFamilyOptions(all))
                 .setWriteBufferSize(memtables.bytes())
                 .setMinWriteBufferNumberToMerge(memtables.perFlush())
                 .setMaxWriteBufferNumber(memtables.most())
-                .setMaxBytesForLevelBase(sizes.baseLevelBytes(family))
-                .setTargetFileSizeBase(sizes.tableBytes(family))
+                .setMaxBytesForLevelBase(memtables.baseLevelBytes())
+                .setTargetFileSizeBase(options.tableBytes())
                 .setMaxCompactionBytes(options.compactionBytesMax())
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.NO_COMPRESSION);

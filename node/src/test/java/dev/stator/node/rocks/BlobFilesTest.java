@@ -9,7 +9,6 @@ import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage.Lookup;
 import dev.stator.node.system.AdaptiveBudget;
 import dev.stator.node.version.StoredRecord;
-import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -56,14 +57,16 @@ class BlobFilesTest extends OpenEngine {
     }
 
     @Test
-    void smallRecordsOfAStoreThatOutgrowsItsCacheAreBlobs() throws IOException {
-        engine.blobs().steer();
+    void onlyRecordsFromTheThresholdAreBlobs() throws IOException {
         long before = blobBytes();
 
-        write(KEYS, KEYS + 1_000, 4_000);
+        write(KEYS, KEYS + 1_000, 3_900);
         flush();
+        assertThat(blobBytes()).isEqualTo(before);
 
-        assertThat(blobBytes() - before).isGreaterThan(4_000_000);
+        write(KEYS, KEYS + 1_000, 4_096);
+        flush();
+        assertThat(blobBytes() - before).isGreaterThan(4_096_000);
     }
 
     @Test
@@ -83,6 +86,7 @@ class BlobFilesTest extends OpenEngine {
             write(i, i + 1, 10);
         }
         flush();
+        engine.blobs().partitionDropped();
 
         TestRecords.collectBlobs(engine);
 
@@ -134,7 +138,7 @@ class BlobFilesTest extends OpenEngine {
         engine.pace(busyBudget(new ManualTime()));
         shrinkEvery(8);
 
-        engine.disk(0.86);
+        engine.disk(TestRecords.disk(0.86));
         TestRecords.collectBlobs(engine);
 
         assertThat(blobBytes()).isLessThan(ALL_BYTES * 95 / 100);
@@ -153,6 +157,19 @@ class BlobFilesTest extends OpenEngine {
             write(i, i + 1, 10);
         }
         flush();
+        engine.blobs().partitionDropped();
+    }
+
+    @Test
+    void littleGarbageOfDeletesIsNotCollected() throws IOException {
+        for (int i = 0; i < KEYS; i += 8) {
+            write(i, i + 1, 10);
+        }
+        flush();
+
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isGreaterThan(ALL_BYTES);
     }
 
     @Test
@@ -221,19 +238,62 @@ class BlobFilesTest extends OpenEngine {
     /** Older releases set no option for blob files. */
     @Test
     void databaseWithoutOptionsForBlobsReadsAndKeepsThem() throws IOException, RocksDBException {
-        engine.close();
-        List<ColumnFamilyDescriptor> families = Stream.of(Family.values())
-                .map(family -> new ColumnFamilyDescriptor(family.title()))
-                .toList();
+        compactWith(new ColumnFamilyOptions());
 
-        try (RocksDB raw = RocksDB.open(path.resolve("db").toString(), families, new ArrayList<>())) {
-            raw.compactRange();
-            assertThat(raw.get(RecordKey.of(Key.of("k7"))))
-                    .isEqualTo(record(7, VALUE_BYTES).encoded());
+        assertThat(shard.read("k7")).isEqualTo(new Lookup.Found(record(7, VALUE_BYTES)));
+    }
+
+    @Test
+    void largeValuesThatAnOlderReleaseKeptInTablesMoveToBlobFilesOnce() throws IOException, RocksDBException {
+        compactWith(new ColumnFamilyOptions()
+                .setEnableBlobGarbageCollection(true)
+                .setBlobGarbageCollectionAgeCutoff(1)
+                .setTargetFileSizeBase(MIB));
+        assertThat(blobBytes()).isZero();
+
+        while (engine.space().reclaimNext()) {
+            assertThat(blobBytes()).isPositive();
         }
 
+        assertThat(engine.property("rocksdb.live-sst-files-size").orElseThrow()).isLessThan(ALL_BYTES / 20);
         reopen();
-        assertThat(shard.read("k7")).isEqualTo(new Lookup.Found(record(7, VALUE_BYTES)));
+        assertThat(engine.space().reclaimNext()).isFalse();
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(shard.read("k" + i)).isEqualTo(new Lookup.Found(record(i, VALUE_BYTES)));
+        }
+    }
+
+    @Test
+    void smallValuesThatAnOlderReleaseKeptInBlobFilesReturnToTablesUnderOverwrites()
+            throws IOException, RocksDBException {
+        int keys = 6_000;
+        write(0, keys, 1_000);
+        compactWith(new ColumnFamilyOptions().setEnableBlobFiles(true).setMinBlobSize(512));
+        assertThat(blobBytes()).isGreaterThan(keys * 1_000L);
+
+        write(0, keys * 2 / 3, 1_001);
+        flush();
+        TestRecords.collectBlobs(engine);
+
+        assertThat(blobBytes()).isZero();
+        for (int i = 0; i < keys; i++) {
+            assertThat(shard.read("k" + i)).isEqualTo(new Lookup.Found(record(i, i < keys * 2 / 3 ? 1_001 : 1_000)));
+        }
+    }
+
+    /** Rewrites all records as a release with these options would, and starts this release on them. */
+    private void compactWith(ColumnFamilyOptions older) throws IOException, RocksDBException {
+        engine.close();
+        List<ColumnFamilyDescriptor> families = Stream.of(Family.values())
+                .map(family -> new ColumnFamilyDescriptor(family.title(), older))
+                .toList();
+        try (older;
+                RocksDB raw = RocksDB.open(path.resolve("db").toString(), families, new ArrayList<>());
+                CompactRangeOptions all = new CompactRangeOptions()) {
+            all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
+            raw.compactRange(raw.getDefaultColumnFamily(), null, null, all);
+        }
+        reopen();
     }
 
     private void assertStartReports(Path file) throws IOException {

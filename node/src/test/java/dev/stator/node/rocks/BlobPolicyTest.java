@@ -1,7 +1,9 @@
 package dev.stator.node.rocks;
 
+import static dev.stator.node.rocks.TestRecords.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.kernel.DiskUse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,26 +17,6 @@ class BlobPolicyTest {
     private static final long GIB = 1 << 30;
     private static final RocksOptions OPTIONS =
             new RocksOptions(64 * MIB, 16 * MIB, 256 * MIB, 3, 2, 8, 1024, MIB, Duration.ZERO, 1);
-
-    @Test
-    void smallRecordsAreBlobsOnlyBetweenACachedStoreAndALargeOne() {
-        assertThat(ofTables(60 * MIB).blobBytesMin()).isEqualTo(32 * 1024);
-        assertThat(ofTables(GIB).blobBytesMin()).isEqualTo(512);
-        assertThat(ofTables(16 * GIB).blobBytesMin()).isEqualTo(4 * 1024);
-        assertThat(ofTables(1024 * GIB).blobBytesMin()).isEqualTo(32 * 1024);
-    }
-
-    @Test
-    void levelsShrinkWithTheShareOfTheDataThatTablesHold() {
-        RocksOptions smallDisk = RocksOptions.of("n", 64 * MIB, 16 * MIB, 2, GIB / 2);
-
-        assertThat(ofTables(0).shrinkage()).isOne();
-        assertThat(new BlobPolicy(OPTIONS, 100 * GIB, 8 * GIB, 0, 0, 0).shrinkage())
-                .isOne();
-        assertThat(new BlobPolicy(OPTIONS, GIB, 4 * GIB, 0, 0, 0).shrinkage()).isEqualTo(4);
-        assertThat(new BlobPolicy(OPTIONS, 0, GIB, 0, 0, 0).shrinkage()).isEqualTo(16);
-        assertThat(new BlobPolicy(smallDisk, 0, GIB / 4, 0, 0, 0).shrinkage()).isEqualTo(2);
-    }
 
     @Test
     void fullerDiskAllowsLessGarbage() {
@@ -56,7 +38,7 @@ class BlobPolicyTest {
 
     @Test
     void overwritesInUpperLevelsCountBeforeRocksDbKnowsTheirGarbage() {
-        BlobPolicy policy = new BlobPolicy(OPTIONS, GIB, 100 * GIB, 20 * GIB, 1_000, 0.2);
+        BlobPolicy policy = new BlobPolicy(OPTIONS, GIB, 100 * GIB, 20 * GIB, 1_000, disk(0.2));
 
         assertThat(policy.urgency(false, () -> GIB / 20)).isEqualTo(Urgency.NOT_DUE);
         assertThat(policy.urgency(false, () -> GIB / 10)).isEqualTo(Urgency.URGENT);
@@ -64,7 +46,7 @@ class BlobPolicyTest {
 
     @Test
     void storeThatOnlyGrowsCollectsNothingEvenOnAFullDisk() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 1_000, 0.99).urgency(false, () -> GIB))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 1_000, disk(0.99)).urgency(false, () -> GIB))
                 .isEqualTo(Urgency.NOT_DUE);
     }
 
@@ -72,17 +54,31 @@ class BlobPolicyTest {
     void collectionTakesAThirdOfTheFreeSpaceAndAtLeastOneFile() {
         NavigableMap<Long, Long> files = equalFiles(1_000, 2 * GIB);
 
-        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, 0.85).newestCollected(files))
-                .isBetween(49L, 50L);
-        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, 1).newestCollected(files))
+        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, withFree(600 * MIB)).newestCollected(files))
+                .isEqualTo(97);
+        assertThat(new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, withFree(0)).newestCollected(files))
                 .isOne();
     }
 
     @Test
-    void collectionCountsTheBytesOfFilesAndNotTheirNumber() {
-        NavigableMap<Long, Long> files = new TreeMap<>(Map.of(3L, MIB, 5L, MIB, 8L, 40 * MIB, 9L, 58 * MIB));
+    void otherFilesOnALargeVolumeDoNotMakeACollectionSmall() {
+        BlobPolicy policy = new BlobPolicy(OPTIONS, 0, 2 * GIB, GIB, 1_000, disk(0.85));
 
-        assertThat(new BlobPolicy(OPTIONS, MIB, 100 * MIB, 0, 4, 0).newestCollected(files))
+        assertThat(policy.newestCollected(equalFiles(1_000, 2 * GIB))).isEqualTo(500);
+    }
+
+    @Test
+    void collectionThatRewritesLargeTablesTakesAllBlobFiles() {
+        BlobPolicy policy = new BlobPolicy(OPTIONS, 2 * GIB, 2 * GIB, GIB, 1_000, disk(0.2));
+
+        assertThat(policy.newestCollected(equalFiles(1_000, 2 * GIB))).isEqualTo(1_000);
+    }
+
+    @Test
+    void collectionCountsTheBytesOfFilesAndNotTheirNumber() {
+        NavigableMap<Long, Long> files = new TreeMap<>(Map.of(3L, MIB, 5L, MIB, 8L, 40 * MIB, 9L, 38 * MIB));
+
+        assertThat(new BlobPolicy(OPTIONS, MIB, 80 * MIB, 0, 4, disk(0)).newestCollected(files))
                 .isEqualTo(5);
     }
 
@@ -91,36 +87,25 @@ class BlobPolicyTest {
     void stepOfACollectionCopiesAFewGibibytesAtAnySize(long tableGibibytes, long blobGibibytes) {
         long tables = tableGibibytes * GIB;
         long blobs = blobGibibytes * GIB;
-        BlobPolicy policy = new BlobPolicy(OPTIONS, tables, blobs, blobs / 2, 1_000, 0.3);
+        BlobPolicy policy = new BlobPolicy(OPTIONS, tables, blobs, blobs / 2, 1_000, new DiskUse(blobs, 3 * blobs));
 
         long collected = blobs / 1_000 * policy.newestCollected(equalFiles(1_000, blobs));
 
         assertThat(collected).as("worth a rewrite of the tables").isGreaterThan(2 * tables);
-        assertThat((double) collected / tables * policy.stepBytesMax()).isLessThan(7.0 * GIB);
-    }
-
-    @Test
-    void flushesAreASmallPartOfTheDataWhereBlobsHoldIt() {
-        RocksOptions large = new RocksOptions(GIB, 256 * MIB, 256 * MIB, 3, 2, 1, 1, MIB, Duration.ZERO, 1);
-        Sizes inTables = new BlobPolicy(large, 2 * GIB, 0, 0, 0, 0).sizes();
-        Sizes inBlobs = new BlobPolicy(large, 64 * MIB, 2 * GIB, 0, 0, 0).sizes();
-
-        assertThat(inTables).isEqualTo(new Sizes(large, 512, 256 * MIB, 1, 256 * MIB));
-        assertThat(inBlobs.memtables(Family.RECORDS)).isEqualTo(new Memtables(8 * MIB, 8, 64));
-        assertThat(inBlobs.logBytesMax()).isEqualTo(256 * MIB);
+        assertThat(collected / policy.steps()).isLessThan(7 * GIB);
     }
 
     @Test
     void manySmallFilesAreCollectedInALargeStoreToo() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, 0.2).urgency(false, () -> 0))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 100_000, disk(0.2)).urgency(false, () -> 0))
                 .isEqualTo(Urgency.URGENT);
     }
 
     @Test
     void manySmallFilesAreCollectedWithoutGarbage() {
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, 0.8).urgency(false, () -> 0))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_000, disk(0.8)).urgency(false, () -> 0))
                 .isEqualTo(Urgency.NOT_DUE);
-        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, 0.8).urgency(false, () -> 0))
+        assertThat(new BlobPolicy(OPTIONS, GIB, 50 * MIB, 0, 1_100, disk(0.8)).urgency(false, () -> 0))
                 .isEqualTo(Urgency.URGENT);
     }
 
@@ -133,11 +118,11 @@ class BlobPolicyTest {
         return files;
     }
 
-    private static BlobPolicy ofTables(long bytes) {
-        return new BlobPolicy(OPTIONS, bytes, 0, 0, 0, 0);
+    private static DiskUse withFree(long bytes) {
+        return new DiskUse(4 * GIB - bytes, 4 * GIB);
     }
 
     private static BlobPolicy withGarbage(int percent, double usedShare) {
-        return new BlobPolicy(OPTIONS, 0, 100 * GIB, percent * GIB, 1_000, usedShare);
+        return new BlobPolicy(OPTIONS, 0, 100 * GIB, percent * GIB, 1_000, disk(usedShare));
     }
 }

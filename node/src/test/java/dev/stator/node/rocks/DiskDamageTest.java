@@ -97,7 +97,7 @@ class DiskDamageTest extends OpenEngine {
             }
         }
         engine.database().compact(Family.RECORDS, null, null);
-        TestRecords.collectBlobs(engine);
+        assertThat(engine.blobs().steer()).as("the collection has succeeded").isFalse();
         shard.write("next", "bread").awaitSettled();
 
         assertThat(exits).hasSize(1);

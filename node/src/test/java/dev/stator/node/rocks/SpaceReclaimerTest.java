@@ -20,8 +20,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** FAILURES 11: a full disk gets the space of deleted records back while the node runs. */
+/** FAILURES 11: a disk gets the space of deleted records back while the node runs. */
 class SpaceReclaimerTest extends OpenEngine {
     private static final int MIB = 1 << 20;
     private static final int KEYS = 200;
@@ -49,12 +51,13 @@ class SpaceReclaimerTest extends OpenEngine {
         return new RocksOptions(MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO, 1);
     }
 
-    @Test
-    void deletedValuesAndHintsMakeRoomOnAFullDisk() {
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, FILLING, FULL})
+    void deletedValuesAndHintsMakeRoomAtAnyFill(double usedShare) {
         deleteAll();
         assertThat(bytesOnDisk()).as("before").isGreaterThan(KEYS * VALUE_BYTES);
 
-        engine.disk(FULL);
+        engine.disk(TestRecords.disk(usedShare));
         reclaim();
 
         assertThat(bytesOnDisk()).as("after").isLessThan(MIB);
@@ -66,12 +69,12 @@ class SpaceReclaimerTest extends OpenEngine {
         deleteAll();
         reopen();
 
-        engine.disk(FILLING);
+        engine.disk(TestRecords.disk(FILLING));
 
         assertThat(reclaim()).isPositive();
         assertThat(bytesOnDisk()).isLessThan(MIB);
         reopen();
-        engine.disk(FILLING);
+        engine.disk(TestRecords.disk(FILLING));
         assertThat(reclaim()).as("compactions after another restart").isZero();
     }
 
@@ -85,10 +88,10 @@ class SpaceReclaimerTest extends OpenEngine {
         long stored = engine.recordBytes(Span.of(key.partition(256), 256));
         engine.space().deleted(Table.RECORDS, key, stored / 10);
 
-        engine.disk(FILLING);
+        engine.disk(TestRecords.disk(FILLING));
         assertThat(reclaim()).isZero();
 
-        engine.disk(FULL);
+        engine.disk(TestRecords.disk(FULL));
         assertThat(reclaim()).isOne();
     }
 
@@ -117,16 +120,56 @@ class SpaceReclaimerTest extends OpenEngine {
         assertThat(before - bytesOnDisk()).isGreaterThan(KEYS / 4 * VALUE_BYTES);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void smallValuesInTablesMakeRoomInAFewCompactionsWhenTheyAreDeletedOrShrink(int bytesLeft) throws IOException {
+        long others = bytesOnDisk();
+        List<Key> keys = writeSmallValues();
+        long filled = bytesOnDisk() - others;
+
+        replace(Table.RECORDS, keys.subList(0, keys.size() * 9 / 10), TestRecords.record("x".repeat(bytesLeft)));
+
+        assertThat(reclaim()).isLessThan(3);
+        assertThat(bytesOnDisk() - others).isLessThan(filled * 3 / 10);
+    }
+
     /** Tables are rewritten for what they still hold, which costs more than it gives on a disk with room. */
     @Test
-    void deletedValuesStayWhileThereIsRoom() {
-        long before = bytesOnDisk();
-        replace(Table.RECORDS, List.of(Key.of("key1")), StoredRecord.ABSENT);
+    void aQuarterOfDeletedValuesStaysWhileThereIsRoom() {
+        List<Key> keys =
+                IntStream.range(0, KEYS / 4).mapToObj(i -> Key.of("key" + i)).toList();
+        replace(Table.RECORDS, keys, StoredRecord.ABSENT);
 
-        engine.disk(0.84);
+        engine.disk(TestRecords.disk(0.84));
+        assertThat(reclaim()).isZero();
+
+        engine.disk(TestRecords.disk(FILLING));
+        assertThat(reclaim()).isPositive();
+    }
+
+    @Test
+    void fewDeletesInAnAlmostEmptyStoreCauseNoCompaction() {
+        deleteAll();
         reclaim();
 
-        assertThat(bytesOnDisk()).isEqualTo(before);
+        engine.space().deleted(Table.RECORDS, Key.of("key1"), 100_000);
+
+        assertThat(reclaim()).isZero();
+    }
+
+    private List<Key> writeSmallValues() throws IOException {
+        SplittableRandom random = new SplittableRandom(12);
+        List<Key> keys =
+                IntStream.range(0, 3_000).mapToObj(i -> Key.of("small" + i)).toList();
+        List<Change> puts = new ArrayList<>();
+        for (Key key : keys) {
+            byte[] value = new byte[3_000];
+            random.nextBytes(value);
+            puts.add(new Change.Put(Table.RECORDS, key, TestRecords.record(value)));
+        }
+        write(puts);
+        reopen();
+        return keys;
     }
 
     /** Returns the number of compactions. */
@@ -149,8 +192,10 @@ class SpaceReclaimerTest extends OpenEngine {
 
     private void replace(Table table, List<Key> keys, StoredRecord next) {
         Records records = new Records(shard.storage(), table, new NoTelemetry(), 0, RecordCompanion.NONE);
+        List<TestShard.Write> writes = new ArrayList<>();
         for (Key key : keys) {
             TestShard.Write write = shard.new Write();
+            writes.add(write);
             shard.onLoop(() -> {
                 records.take(key, RecordReader.ifFound(record -> {
                     if (next.state().isAbsent()) {
@@ -161,8 +206,11 @@ class SpaceReclaimerTest extends OpenEngine {
                 }));
                 return true;
             });
-            write.awaitSettled();
+            if (writes.size() % 50 == 0) { // fewer than the reads that may wait
+                writes.forEach(TestShard.Write::awaitSettled);
+            }
         }
+        writes.forEach(TestShard.Write::awaitSettled);
     }
 
     private void write(List<Change> changes) {

@@ -1,5 +1,6 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.kernel.StoreSettings.ConflictResolution;
 import dev.stator.node.kernel.StoreSettings.Durability;
@@ -59,12 +60,18 @@ final class TestRecords {
 
     /** Returns once the blob files have no more garbage than the engine allows. */
     static void collectBlobs(RocksEngine engine) {
-        engine.blobs().steer(); // notices compactions of ranges
+        engine.blobs().steer(); // notices dropped partitions
         Eventually.await("the end of the collection of blobs")
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> !engine.blobs().steer()
                         && engine.property("rocksdb.num-running-compactions").orElseThrow() == 0);
+    }
+
+    /** A disk of 1 TiB that is so full. */
+    static DiskUse disk(double usedShare) {
+        long capacity = 1L << 40;
+        return new DiskUse((long) Math.ceil(usedShare * capacity), capacity);
     }
 
     static RingState ring(long epoch) {
