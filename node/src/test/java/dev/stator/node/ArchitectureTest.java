@@ -53,7 +53,15 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry("kernel", PROTOCOL_PACKAGES),
             Map.entry("wire", Set.of("version", "message", "port", "rollback", "kernel")),
             Map.entry("linkwire", Set.of("version", "message", "port", "kernel", "wire")),
-            Map.entry("rocks", Set.of("version", "message", "port", "rollback", "kernel")),
+            Map.entry("rocks.threads", Set.of()),
+            Map.entry("rocks.encoding", Set.of("version", "port")),
+            Map.entry("rocks.directory", Set.of("version", "kernel")),
+            Map.entry("rocks.index", rocksPackages("threads", "encoding")),
+            Map.entry("rocks.commit", rocksPackages("threads", "encoding", "directory", "index")),
+            Map.entry("rocks.database", rocksPackages("threads", "encoding", "directory", "index", "commit")),
+            Map.entry("rocks.space", rocksPackages("threads", "encoding", "database")),
+            Map.entry(
+                    "rocks", rocksPackages("threads", "encoding", "directory", "index", "commit", "database", "space")),
             Map.entry("http.message", Set.of("version", "message", "port")),
             Map.entry("http.connection", Set.of("message", "port", "http.message")),
             Map.entry("http.key", Set.of("version", "message", "port", "kernel", "http.message")),
@@ -88,11 +96,21 @@ class ArchitectureTest extends ArchitectureRules {
                             "kernel",
                             "wire",
                             "rocks",
+                            "rocks.commit",
                             "tls",
                             "system")),
             Map.entry(
                     "control",
-                    Set.of("message", "view", "rollback", "kernel", "wire", "linkwire", "rocks", "tls", "config")));
+                    Set.of(
+                            "message",
+                            "view",
+                            "rollback",
+                            "kernel",
+                            "wire",
+                            "linkwire",
+                            "rocks.directory",
+                            "tls",
+                            "config")));
 
     ArchitectureTest() {
         super("dev.stator.node", Set.of("dev.stator.ring"), MAP);
@@ -124,10 +142,10 @@ class ArchitectureTest extends ArchitectureRules {
 
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
-        onlyIn(Set.of("rocks"), "org.rocksdb..").check(moduleClasses());
-        onlyIn(httpAnd("wire", "linkwire", "tls", "system", "metrics", "control", ""), "io.netty..")
+        onlyIn(named("rocks"), "org.rocksdb..").check(moduleClasses());
+        onlyIn(named("http", "wire", "linkwire", "tls", "system", "metrics", "control", ""), "io.netty..")
                 .check(moduleClasses());
-        onlyIn(httpAnd("wire", "control"), "com.fasterxml..").check(moduleClasses());
+        onlyIn(named("http", "wire", "control"), "com.fasterxml..").check(moduleClasses());
     }
 
     @Test
@@ -137,8 +155,16 @@ class ArchitectureTest extends ArchitectureRules {
         assertThat(mayImport("kernel", "rocks")).isFalse();
     }
 
-    private static Set<String> httpAnd(String... others) {
-        return Stream.concat(MAP.keySet().stream().filter(name -> name.startsWith("http")), Stream.of(others))
+    /** These packages of the engine, and the layers below all of them. */
+    private static Set<String> rocksPackages(String... names) {
+        Stream<String> below = Stream.of("version", "message", "port", "rollback", "kernel");
+        return Stream.concat(Stream.of(names).map(name -> "rocks." + name), below)
+                .collect(Collectors.toSet());
+    }
+
+    /** The first package with all inside it, and the others. */
+    private static Set<String> named(String parent, String... others) {
+        return Stream.concat(MAP.keySet().stream().filter(name -> name.startsWith(parent)), Stream.of(others))
                 .collect(Collectors.toSet());
     }
 }

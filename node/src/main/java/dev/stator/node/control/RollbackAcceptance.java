@@ -1,6 +1,6 @@
 package dev.stator.node.control;
 
-import dev.stator.node.rocks.DataDirectory;
+import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rollback.RollbackControl;
 import dev.stator.ring.DiskId;
 import java.io.IOException;

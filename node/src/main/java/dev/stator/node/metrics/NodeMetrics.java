@@ -9,7 +9,7 @@ import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.rocks.RocksEngine;
-import dev.stator.node.rocks.RocksStatistics;
+import dev.stator.node.rocks.commit.RocksStatistics;
 import dev.stator.node.system.DiskGauge;
 import dev.stator.node.tls.TlsContexts;
 import dev.stator.node.view.ClusterView;

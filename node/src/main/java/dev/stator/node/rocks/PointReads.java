@@ -1,8 +1,13 @@
 package dev.stator.node.rocks;
 
 import dev.stator.node.port.Storage.Lookup;
-import dev.stator.node.version.MalformedBytesException;
-import dev.stator.node.version.StoredRecord;
+import dev.stator.node.rocks.database.DiskDamage;
+import dev.stator.node.rocks.database.RocksDatabase;
+import dev.stator.node.rocks.encoding.Family;
+import dev.stator.node.rocks.encoding.IndexEntry;
+import dev.stator.node.rocks.encoding.IndexKey;
+import dev.stator.node.rocks.encoding.RecordKey;
+import dev.stator.node.rocks.index.RecordScans;
 import dev.stator.ring.Key;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +22,6 @@ import org.rocksdb.RocksDBException;
  * {@value #SMALL_IN_A_ROW} small records in a row the index is skipped until a large one is met.
  */
 final class PointReads {
-    static final Lookup ABSENT = new Lookup.Found(StoredRecord.ABSENT);
-
     private static final Lookup NOT_IN_MEMORY = new Lookup.NotInMemory();
     static final int SMALL_IN_A_ROW = 10_000;
 
@@ -37,10 +40,10 @@ final class PointReads {
 
     Lookup lookup(Family family, Key key) {
         if (!database.mayExistInMemory(family, RecordKey.of(key), found)) {
-            return ABSENT;
+            return RecordScans.ABSENT;
         }
         byte[] value = takeFound();
-        return value == null ? NOT_IN_MEMORY : decoded(value);
+        return value == null ? NOT_IN_MEMORY : RecordScans.decoded(value);
     }
 
     Lookup lookupMetadata(Key key) {
@@ -51,7 +54,7 @@ final class PointReads {
     private @Nullable Lookup lookupInIndex(Key key) {
         boolean isComplete = database.index().isCompleteUpTo(key.position()); // before the search, which it describes
         if (!database.mayExistInMemory(Family.NOTES, IndexKey.of(key), found)) {
-            return isComplete ? ABSENT : null;
+            return isComplete ? RecordScans.ABSENT : null;
         }
         byte[] entry = takeFound();
         return entry == null ? NOT_IN_MEMORY : IndexEntry.metadata(entry);
@@ -81,7 +84,7 @@ final class PointReads {
         counters.records().increment();
         try {
             byte[] value = database.get(family, RecordKey.of(key));
-            return value == null ? ABSENT : decoded(value);
+            return value == null ? RecordScans.ABSENT : RecordScans.decoded(value);
         } catch (RocksDBException e) {
             return failed(e);
         }
@@ -92,7 +95,7 @@ final class PointReads {
         try {
             boolean isComplete = database.index().isCompleteUpTo(key.position());
             byte[] entry = database.get(Family.NOTES, IndexKey.of(key));
-            Lookup metadata = entry != null ? IndexEntry.metadata(entry) : isComplete ? ABSENT : null;
+            Lookup metadata = entry != null ? IndexEntry.metadata(entry) : isComplete ? RecordScans.ABSENT : null;
             return metadata == null ? read(Family.RECORDS, key) : metadata;
         } catch (RocksDBException e) {
             return failed(e);
@@ -101,13 +104,5 @@ final class PointReads {
 
     private static Lookup failed(RocksDBException e) {
         return new Lookup.Failed("read error: " + e.getMessage(), DiskDamage.isCauseOf(e));
-    }
-
-    static Lookup decoded(byte[] value) {
-        try {
-            return new Lookup.Found(StoredRecord.decoded(value));
-        } catch (MalformedBytesException e) {
-            return new Lookup.Failed("corrupt record: " + e.getMessage(), true);
-        }
     }
 }

@@ -5,6 +5,17 @@ import dev.stator.node.port.Change;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
+import dev.stator.node.rocks.commit.ShardBatch;
+import dev.stator.node.rocks.database.RocksDatabase;
+import dev.stator.node.rocks.encoding.Family;
+import dev.stator.node.rocks.encoding.IndexEntry;
+import dev.stator.node.rocks.encoding.IndexKey;
+import dev.stator.node.rocks.encoding.LeafKey;
+import dev.stator.node.rocks.encoding.NoteKey;
+import dev.stator.node.rocks.encoding.QueuedWrite;
+import dev.stator.node.rocks.encoding.RecordKey;
+import dev.stator.node.rocks.space.SpaceReclaimer;
+import dev.stator.node.rocks.threads.ShardLoop;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -26,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The storage of one shard, on top of the node's {@link RocksEngine}. All calls run on the shard's loop. All writes of
- * one turn of the loop go to the {@link GroupCommit} as one batch, so the shards share a queue once per turn and not
+ * one turn of the loop go to the {@code commit.GroupCommit} as one batch, so the shards share a queue once per turn and not
  * once per write.
  */
 final class RocksStorage implements Storage {

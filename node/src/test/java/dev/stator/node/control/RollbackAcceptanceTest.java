@@ -3,7 +3,7 @@ package dev.stator.node.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.kernel.StoreSettings;
-import dev.stator.node.rocks.DataDirectory;
+import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rollback.RollbackControl.Acceptance;
 import dev.stator.ring.DiskId;
 import java.io.IOException;

@@ -7,6 +7,8 @@ import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.ManualTime;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.rocks.database.RocksOptions;
+import dev.stator.node.rocks.encoding.Family;
 import dev.stator.node.system.AdaptiveBudget;
 import dev.stator.node.version.StoredRecord;
 import java.io.IOException;

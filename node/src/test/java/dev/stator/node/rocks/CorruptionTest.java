@@ -3,6 +3,9 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.rocks.directory.DataDirectory;
+import dev.stator.node.rocks.encoding.Family;
+import dev.stator.node.rocks.encoding.RecordKey;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;

@@ -3,6 +3,13 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Storage.Progress;
+import dev.stator.node.rocks.commit.CommitCounters;
+import dev.stator.node.rocks.commit.CommitLog;
+import dev.stator.node.rocks.commit.GroupCommit;
+import dev.stator.node.rocks.commit.ShardBatch;
+import dev.stator.node.rocks.encoding.Family;
+import dev.stator.node.rocks.encoding.QueuedWrite;
+import dev.stator.node.rocks.threads.ShardLoop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

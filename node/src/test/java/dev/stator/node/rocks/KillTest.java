@@ -3,6 +3,7 @@ package dev.stator.node.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.testkit.TestProfile;
 import java.io.BufferedReader;
 import java.io.IOException;

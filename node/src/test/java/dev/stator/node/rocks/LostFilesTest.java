@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.rocks.directory.DataDirectory;
+import dev.stator.node.rocks.encoding.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

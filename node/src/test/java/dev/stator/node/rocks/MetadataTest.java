@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Storage.Lookup;
+import dev.stator.node.rocks.encoding.Family;
+import dev.stator.node.rocks.encoding.IndexKey;
+import dev.stator.node.rocks.encoding.RecordKey;
+import dev.stator.node.rocks.index.IndexBuilder;
+import dev.stator.node.rocks.index.RecordScans;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;
@@ -39,7 +44,7 @@ class MetadataTest extends OpenEngine {
         reopen();
 
         assertMetadata(metadata("k"), LARGE);
-        assertThat(metadata("none")).isEqualTo(PointReads.ABSENT);
+        assertThat(metadata("none")).isEqualTo(RecordScans.ABSENT);
         assertThat(engine.recordReads()).isZero();
     }
 

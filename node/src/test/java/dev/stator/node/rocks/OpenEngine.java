@@ -1,5 +1,7 @@
 package dev.stator.node.rocks;
 
+import dev.stator.node.rocks.database.RocksOptions;
+import dev.stator.node.rocks.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

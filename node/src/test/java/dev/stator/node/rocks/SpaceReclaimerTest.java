@@ -10,6 +10,7 @@ import dev.stator.node.port.Table;
 import dev.stator.node.record.RecordCompanion;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.record.Records;
+import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.kernel.StoreSettings.ConflictResolution;
 import dev.stator.node.kernel.StoreSettings.Durability;
 import dev.stator.node.kernel.StoreSettings.QuorumMode;
+import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.version.Actor;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.KeyState;
@@ -25,16 +26,16 @@ import java.util.List;
 import java.util.Set;
 
 /** Creates small values for the tests of this package. */
-final class TestRecords {
+public final class TestRecords {
     static final RocksOptions OPTIONS =
             new RocksOptions(48 << 20, 32 << 20, 32 << 20, 3, 2, 2, 1024, 4 << 20, Duration.ofMillis(800), 1);
-    static final StoreSettings SETTINGS = settings(Durability.FSYNC);
+    public static final StoreSettings SETTINGS = settings(Durability.FSYNC);
 
     private static final Actor ACTOR = new Actor(7, 1);
 
     private TestRecords() {}
 
-    static StoreSettings settings(Durability durability) {
+    public static StoreSettings settings(Durability durability) {
         return new StoreSettings("cluster-1", 3, 2, 2, QuorumMode.SLOPPY, 64, ConflictResolution.SIBLINGS, durability);
     }
 
@@ -74,7 +75,7 @@ final class TestRecords {
         return new DiskUse((long) Math.ceil(usedShare * capacity), capacity);
     }
 
-    static RingState ring(long epoch) {
+    public static RingState ring(long epoch) {
         DiskId diskId = new DiskId(1, 2);
         return new RingState(
                 "cluster-1",
