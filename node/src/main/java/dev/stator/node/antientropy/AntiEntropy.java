@@ -98,6 +98,7 @@ public final class AntiEntropy {
                 records,
                 leaves,
                 horizon,
+                new PurgeAges(horizon, linked, ports.network()),
                 () -> sweepNumber,
                 linked,
                 ownReplica);
@@ -113,6 +114,7 @@ public final class AntiEntropy {
     /** Takes a changed view. The first one starts the exchanges. */
     public void viewChanged(ClusterView newView) {
         view = newView;
+        context.ages().viewChanged(newView);
         answers.viewChanged(newView);
         schedule.viewChanged(newView);
         repair.viewChanged(newView);
@@ -138,6 +140,11 @@ public final class AntiEntropy {
     /** Any thread. */
     public PassProgress passProgress() {
         return pass.progress();
+    }
+
+    /** The highest sweep number that the purge of an expired value has waited for. Any thread. */
+    public long sweepWanted() {
+        return tombstones.sweepWanted();
     }
 
     /** Replaces the damaged record of this key by the other owners' states. */

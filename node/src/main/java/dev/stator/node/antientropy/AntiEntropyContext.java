@@ -36,6 +36,7 @@ record AntiEntropyContext(
         Records records,
         MerkleLeaves leaves,
         TombstoneHorizon horizon,
+        PurgeAges ages,
         Supplier<OptionalLong> sweepNumber,
         LinkedOwners linked,
         BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {

@@ -1,11 +1,11 @@
 package dev.stator.node.antientropy;
 
+import dev.stator.node.port.BackgroundBudget;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.Change.LeafId;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
-import dev.stator.node.port.Table;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.LeafCount;
@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *       own.
  *   <li>The node's budget and {@link PassPace} say when the next page is read. The pass also waits for {@link
  *       Tombstones}, so that it leaves no garbage to the next pass.
+ *   <li>Where garbage hurries the pass, it reads only metadata, since such passes may follow each other all day. The
+ *       first pass after a start, and then one pass a day, reads and checks all values.
  *   <li>It notes its place after each {@value #UNNOTED_BYTES_MAX} bytes, and goes on there after a restart. So a shard
  *       with less data writes nothing. Nor does a quarantined node, which gets no view.
  *   <li>The pause between two passes is {@value #PASS_PAUSE_MILLIS} ms, or less if tombstones grow old sooner or
@@ -78,11 +80,14 @@ final class AntiEntropyPass {
     private final ClockPruning clockPruning;
     private final ExpiredValues expired;
     private final long pausesBetweenPasses;
+    private final long checkEveryMillis;
     private List<Integer> partitions = List.of();
     private boolean isStarted;
     private @Nullable Stretch stretch;
     private LeafId place = PassPosition.START.next(); // the pass goes on at the first own leaf from here on
     private Clock.Ticks begun;
+    private Clock.Ticks checkBegun; // of the last pass that reads all values
+    private boolean checksAll = true;
     private volatile long lastMillis; // written on the loop alone
     private long unnotedBytes;
     private boolean isNoted; // the note names a place in this pass
@@ -112,7 +117,9 @@ final class AntiEntropyPass {
         this.expired = new ExpiredValues(context);
         this.pausesBetweenPasses =
                 Math.max(1, Math.min(PASS_PAUSE_MILLIS, settings.tombstoneMillis() / 2) / PassPace.PAUSE_MILLIS);
+        this.checkEveryMillis = settings.tombstoneMillis() / 10;
         this.begun = clock.monotonic();
+        this.checkBegun = begun;
     }
 
     /** Takes a changed view. The first one starts the passes. They skip partitions that this node does not own. */
@@ -194,6 +201,8 @@ final class AntiEntropyPass {
         }
         isNoted = false;
         unnotedBytes = 0;
+        checksAll = checkBegun.millisUntil(clock.monotonic()) >= checkEveryMillis;
+        checkBegun = checksAll ? clock.monotonic() : checkBegun;
         pace.restart();
         rest = pausesBetweenPasses;
         tombstones.endPass(this::pause);
@@ -227,7 +236,8 @@ final class AntiEntropyPass {
                 new LeafId(partition, now.next).span(context.partitions()).first(),
                 new LeafId(partition, now.last).span(context.partitions()).last());
         now.count.beginPage();
-        context.storage().scan(Table.RECORDS, span, now.after, budget.page(PAGE_ENTRIES_MAX), scan -> {
+        Storage.Wanted wanted = new Storage.Wanted(Optional.empty(), checksAll || !pace.isHurried());
+        context.storage().scanRecords(span, wanted, now.after, budget.page(PAGE_ENTRIES_MAX), scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 failures = 0;
                 take(now, page);
@@ -246,9 +256,10 @@ final class AntiEntropyPass {
         long garbageBytes = 0;
         long expiredBytes = 0;
         for (Storage.Entry entry : page.entries()) {
-            long size = MerkleLeaves.weight(
-                    entry.record() instanceof Storage.Lookup.Found found ? found.record() : StoredRecord.ABSENT);
-            bytes += size;
+            StoredRecord record =
+                    entry.record() instanceof Storage.Lookup.Found found ? found.record() : StoredRecord.ABSENT;
+            long size = MerkleLeaves.weight(record);
+            bytes += record.state().isWhole() ? size : BackgroundBudget.RECORD_BYTES_MIN;
             if (isExpired(entry)) {
                 expiredBytes += size;
             } else if (check(entry)) {

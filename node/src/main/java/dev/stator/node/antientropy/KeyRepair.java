@@ -7,7 +7,6 @@ import dev.stator.node.message.RequestId;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.record.RecordReader;
-import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.DotConflictException;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
@@ -26,6 +25,8 @@ import java.util.function.Consumer;
  *   <li>If the merge says more than the peer's state, the peer gets the whole merge.
  *   <li>The repair is done when both owners hold what they lacked durably.
  *   <li>If the owners are equal and the own tombstones are old, they leave the Merkle tree: {@link OldTombstoneMark}.
+ *   <li>Equal owners whose trees differ have different marks. A peer that was downgraded keeps the mark of an expired
+ *       value as it is, so this node changes its own (PROTOCOL rule 46).
  * </ol>
  *
  * Damaged states are neither merged nor sent.
@@ -43,7 +44,7 @@ final class KeyRepair {
     private final DiskId peer;
     private final Key key;
     private final Consumer<Outcome> then;
-    private boolean lacksOldMark;
+    private boolean isMarkWrong;
 
     KeyRepair(AntiEntropyContext context, Fence fence, DiskId peer, Key key, Consumer<Outcome> then) {
         this.context = context;
@@ -59,7 +60,7 @@ final class KeyRepair {
 
     private void fetch(StoredRecord record) {
         KeyState own = record.state();
-        lacksOldMark = OldTombstoneMark.isMissing(context, record);
+        isMarkWrong = hasWrongMark(record);
         context.ask(
                 peer,
                 id -> new Request.Read(
@@ -114,13 +115,18 @@ final class KeyRepair {
 
     /** If one owner lacks the key and the other has only old tombstones, that is no difference (PROTOCOL rule 14). */
     private boolean isPurgedByOne(KeyState own, KeyState theirs) {
-        AgeLimits limits = context.horizon().limits();
-        return own.isAbsent() && theirs.isOld(limits) || theirs.isAbsent() && own.isOld(limits);
+        return own.isAbsent() && context.ages().isOld(key, theirs)
+                || theirs.isAbsent() && context.ages().isOld(key, own);
+    }
+
+    private boolean hasWrongMark(StoredRecord record) {
+        return OldTombstoneMark.isMissing(context, key, record)
+                || context.ages().isTooEarlyFor(peer, record.state());
     }
 
     private void foundEqual() {
-        if (lacksOldMark) {
-            OldTombstoneMark.add(context, key, () -> {
+        if (isMarkWrong) {
+            OldTombstoneMark.flip(context, key, this::hasWrongMark, () -> {
                 context.records().sync(Storage.Progress.UNWATCHED);
                 then.accept(Outcome.EQUAL);
             });

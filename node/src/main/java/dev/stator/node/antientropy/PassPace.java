@@ -45,7 +45,7 @@ final class PassPace {
     /**
      * The pass has read a page.
      *
-     * @param garbageBytes the part of {@code bytes} that the pass can bring nearer to its purge
+     * @param garbageBytes the size of the records that the pass can bring nearer to their purge, read or not
      * @param share the part of the whole pass that the page covers, 0 to 1
      */
     void read(long bytes, long garbageBytes, double share) {
@@ -62,9 +62,14 @@ final class PassPace {
         earnedBytes = Math.min(EARNED_BYTES_MAX, earnedBytes + WORK_PER_WRITTEN * (allWrittenBytes - writtenBytes));
         writtenBytes = allWrittenBytes;
         long cost = bytes + GARBAGE_COST * garbageBytes;
-        long free = unpaidBytes < 0 ? Math.min(cost, earnedBytes) : 0;
+        long free = isHurried() ? Math.min(cost, earnedBytes) : 0;
         earnedBytes -= free;
         return cost - free;
+    }
+
+    /** Has garbage paid for the next page? */
+    boolean isHurried() {
+        return unpaidBytes < 0;
     }
 
     /** Takes the pause that is due; 0 if none is. */

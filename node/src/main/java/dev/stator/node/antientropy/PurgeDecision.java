@@ -48,6 +48,10 @@ enum PurgeDecision {
     }
 
     static boolean isDrained(Mark.OldTombstones agreed, long drained) {
-        return drained >= agreed.sweep() + SWEEPS;
+        return drained >= sweepNeeded(agreed);
+    }
+
+    static long sweepNeeded(Mark.OldTombstones agreed) {
+        return agreed.sweep() + SWEEPS;
     }
 }

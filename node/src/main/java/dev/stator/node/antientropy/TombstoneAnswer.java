@@ -7,7 +7,6 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
-import dev.stator.node.port.Table;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Checks another owner's old tombstones against this node's records (PROTOCOL rule 14):
  *
  * <ol>
- *   <li>Keys that lie close together are checked by a scan, and the others are read a few at a time.
+ *   <li>Keys that lie close together are checked by a scan of their metadata, and the others are read a few at a time.
  *   <li>An unreadable record counts as an objection. So does a key that a slow disk has not given within {@value
  *       #READ_MILLIS} ms, since a late answer would be of no use for any key.
  *   <li>Without links, the same old tombstones leave the Merkle tree here too, as they have at the asking owner.
@@ -80,7 +79,7 @@ final class TombstoneAnswer {
     /** The scan only spares reads: a key that it does not show, or that needs a mark, is read by itself afterwards. */
     private void scan(Span span, @Nullable Key after) {
         Storage.PageLimit limit = context.ports().pace().page(PAGE_ENTRIES_MAX);
-        context.storage().scan(Table.RECORDS, span, after, limit, scan -> {
+        context.storage().scanRecords(span, Storage.Wanted.METADATA, after, limit, scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 List<Storage.Entry> entries = page.entries();
                 long asked = entries.stream().filter(this::check).count();
@@ -99,7 +98,7 @@ final class TombstoneAnswer {
         if (key != null
                 && entry.record() instanceof Storage.Lookup.Found found
                 && agrees(key, found.record().state())
-                && !OldTombstoneMark.isMissing(context, found.record())) {
+                && !OldTombstoneMark.isMissing(context, entry.key(), found.record())) {
             unchecked.remove(entry.key());
         }
         return key != null;
@@ -125,7 +124,7 @@ final class TombstoneAnswer {
                     } else if (question.step() == PurgeStep.NOTE) {
                         note(key.key(), record);
                         ended.run();
-                    } else if (OldTombstoneMark.isMissing(context, record)) {
+                    } else if (OldTombstoneMark.isMissing(context, key.key(), record)) {
                         OldTombstoneMark.add(context, key.key(), ended);
                     } else {
                         ended.run();
@@ -154,7 +153,7 @@ final class TombstoneAnswer {
         if (question.step() != PurgeStep.COMPARE) {
             return isSame;
         }
-        return own.isAbsent() || isSame && own.isOld(context.horizon().limits());
+        return own.isAbsent() || isSame && context.ages().isOld(key.key(), own);
     }
 
     private void end() {

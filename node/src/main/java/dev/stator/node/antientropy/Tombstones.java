@@ -9,6 +9,7 @@ import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.RecordReader;
+import dev.stator.node.version.AgeLimits;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.Mark;
 import dev.stator.node.version.StoredRecord;
@@ -16,6 +17,7 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.Placement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -90,6 +92,7 @@ final class Tombstones {
     private long forOwners;
     private long forSweep;
     private volatile Waiting waiting = new Waiting(0, 0); // written on the loop alone
+    private volatile long sweepWanted; // written on the loop alone
 
     Tombstones(AntiEntropyContext context, Timers timers, int shards) {
         this.context = context;
@@ -111,6 +114,11 @@ final class Tombstones {
         return waiting;
     }
 
+    /** Any thread. */
+    long sweepWanted() {
+        return sweepWanted;
+    }
+
     /**
      * The pass has found this record. All records since {@link #beginBatches} are of one partition.
      *
@@ -121,13 +129,13 @@ final class Tombstones {
         if (now == null) {
             return false;
         }
-        PurgeDecision decision =
-                PurgeDecision.of(record, now.placementOf(key), context.horizon().limits(), sweep.drained());
+        PurgeDecision decision = decide(key, record, now.placementOf(key));
         if (decision == PurgeDecision.KEEP) {
             return false;
         }
         if (decision == PurgeDecision.WAIT) {
             forSweep++;
+            wantSweeps(record);
             return false;
         }
         KeySum sum = new KeySum(key, LeafSum.of(key, record.state()));
@@ -143,6 +151,25 @@ final class Tombstones {
             begin(toAgree, Batch::agree);
         }
         return true;
+    }
+
+    /**
+     * A store may be linked while only some owners have marked an expired value. A round then marks it on all owners,
+     * and the purge still waits for the day of a linked store.
+     */
+    private PurgeDecision decide(Key key, StoredRecord record, Placement placement) {
+        boolean needsRound = context.linked().linkSet() != 0
+                && record.mark() instanceof Mark.OldTombstones old
+                && old.placementVersion() != placement.version();
+        AgeLimits limits =
+                needsRound ? context.horizon().earlyLimits() : context.ages().limits(key, record.state());
+        return PurgeDecision.of(record, placement, limits, sweep.drained());
+    }
+
+    private void wantSweeps(StoredRecord record) {
+        if (record.state().hasValues() && record.mark() instanceof Mark.OldTombstones old) {
+            sweepWanted = Math.max(sweepWanted, PurgeDecision.sweepNeeded(old));
+        }
     }
 
     /** Begins the batches that are not full. */
@@ -232,16 +259,16 @@ final class Tombstones {
 
         private void agreeAgain() {
             finish((key, record, largest) -> {
-                Mark mark = new Mark.OldTombstones(owners.placement().version(), largest);
-                context.records().write(key, record.withMark(mark), false, Storage.Progress.UNWATCHED);
+                StoredRecord agreed = record.withMark(
+                        new Mark.OldTombstones(owners.placement().version(), largest));
+                context.records().write(key, agreed, false, Storage.Progress.UNWATCHED);
+                wantSweeps(agreed);
             });
         }
 
         void purge() {
             finish((key, record, ignored) -> {
-                if (PurgeDecision.of(
-                                record, owners.placement(), context.horizon().limits(), sweep.drained())
-                        == PurgeDecision.PURGE) {
+                if (decide(key, record, owners.placement()) == PurgeDecision.PURGE) {
                     context.telemetry().count(Telemetry.Counter.PURGED);
                     context.records().drop(key, Storage.Progress.UNWATCHED);
                 }

@@ -46,9 +46,10 @@ import org.jspecify.annotations.Nullable;
  *       more and more kinds of writes at 85, 92 and 95 % (0)
  *   <li>tombstoneMillis, sweepMillis: how long a node remembers a deleted key at least, and the period of the sweeps
  *       after two or three of which it forgets the key; the same on all nodes. Shorter times save disk space after many
- *       deletes. Deletes stay safe, but nodes recognise late retries and old contexts only for this time. Expired
- *       values, and for a day at most the partitions that have moved away, stay for a tenth of the first time (10 days,
- *       6 hours)
+ *       deletes. Deletes stay safe, but nodes recognise late retries and old contexts only for this time. Partitions
+ *       that have moved away stay for a tenth of the first time, and a day at most. Expired values stay for a 240th
+ *       of it, and their sweeps take a 24th of the second time. In a linked store they stay for a tenth of the first
+ *       (10 days, 6 hours)
  *   <li>shards: the number of event loops; 0 for one per core. More loops than free cores make the node slower. The
  *       limit is one per 64 MiB of heap (0)
  *   <li>recordCacheBytes: heap for a cache of records, for all shards together (a sixth of the heap)

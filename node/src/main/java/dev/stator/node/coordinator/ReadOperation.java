@@ -406,7 +406,7 @@ final class ReadOperation {
             return;
         }
         int timeout = context.remainingMillis(deadline);
-        for (GetDecision.Repair repair : decision.repairs(context.horizon.limits())) {
+        for (GetDecision.Repair repair : decision.repairs(context.horizon.earlyLimits())) {
             if (!route.view().disk(repair.owner()).takesWrites()
                     && repair.state().hasValues()
                     && repair.state().valueBytes() > 0) {

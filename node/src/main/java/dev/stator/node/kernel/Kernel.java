@@ -94,6 +94,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
                 peerStatus.membership(),
                 this.shards.size(),
                 config.lifetimes().sweepMillis(),
+                this::sweepWanted,
                 new NotedSweep(ports, this::adoptSweep, this::sweepChanged));
         this.settling = new RingSettling(ports, this::syncShards, this::settled, this::isQuarantined);
         this.permits = new TransferPermits(config.transfersMax());
@@ -143,6 +144,15 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
             publish(now);
         }
         sweepKeeper.start();
+    }
+
+    /** Linked stores hurry no sweep, since they tell a restored store by its sweep number (PROTOCOL rule 29). */
+    private long sweepWanted() {
+        long wanted = 0;
+        for (ShardOnLoop target : shards) {
+            wanted = Math.max(wanted, target.shard().sweepWanted());
+        }
+        return links.clusterIds().isEmpty() ? wanted : 0;
     }
 
     private void adoptSweep(long number, Runnable then) {

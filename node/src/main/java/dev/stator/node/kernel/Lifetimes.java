@@ -4,7 +4,8 @@ package dev.stator.node.kernel;
  * How long data on its way out is kept, in milliseconds. Tests use shorter times. They are as safe, since data goes by
  * proof and not by age (PROTOCOL rule 14), but late retries and contexts of deletes are recognised for a shorter time.
  *
- * @param tombstoneMillis younger tombstones are not purged, nor values that expired less than a tenth of it ago
+ * @param tombstoneMillis younger tombstones are not purged, nor values that expired less than a 240th of it ago,
+ *     or a tenth in a linked store
  * @param sweepMillis about how often the sweep number is raised; a purge takes two or three of these
  * @param clockEntriesMax of how many actors a key's record may know dots before some are forgotten (PROTOCOL rule 16),
  *     if the record has not changed for {@code tombstoneMillis}

@@ -329,6 +329,11 @@ public final class Shard {
         links.sweepChanged(sweep);
     }
 
+    /** Any thread. */
+    long sweepWanted() {
+        return antiEntropy.sweepWanted();
+    }
+
     PassProgress passProgress() {
         return antiEntropy.passProgress();
     }

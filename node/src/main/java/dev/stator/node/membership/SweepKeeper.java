@@ -6,6 +6,7 @@ import dev.stator.node.view.SweepSeen;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps this node's sweep number, by which all members prove that no old hint or message is left, so that tombstones
@@ -18,6 +19,7 @@ import java.util.function.LongConsumer;
  *   <li>The number that all shards have drained is reported too.
  *   <li>Once a second, {@link SweepDecision} looks for a larger number, or finds that it is time for one. The first
  *       node to find so raises the number; nodes do so at slightly different times.
+ *   <li>While expired values of this node wait for a higher number, that time is {@value #HURRY_FACTOR} times shorter.
  * </ol>
  */
 public final class SweepKeeper {
@@ -37,26 +39,33 @@ public final class SweepKeeper {
     }
 
     private static final long TICK_MILLIS = 1_000;
+    private static final int HURRY_FACTOR = 24;
 
     private final GossipContext context;
     private final Membership membership;
     private final long sweepMillis;
+    private final LongSupplier wanted;
     private final SweepStorage storage;
     private final long[] drained; // by shard
     private long adopted;
     private boolean isKnown;
     private boolean isAdopting;
-    private Clock.Ticks due;
+    private Clock.Ticks adoptedAt;
+    private long periodMillis;
     private SweepSeen seen = SweepSeen.NONE;
 
-    /** @param sweepMillis about how often the number is raised */
-    public SweepKeeper(Membership membership, int shards, long sweepMillis, SweepStorage storage) {
+    /**
+     * @param sweepMillis about how often the number is raised
+     * @param wanted gives the number that expired values wait for (PROTOCOL rule 46)
+     */
+    public SweepKeeper(Membership membership, int shards, long sweepMillis, LongSupplier wanted, SweepStorage storage) {
         this.context = membership.context();
         this.membership = membership;
         this.sweepMillis = sweepMillis;
+        this.wanted = wanted;
         this.storage = storage;
         this.drained = new long[shards];
-        this.due = context.clock().monotonic();
+        this.adoptedAt = context.clock().monotonic();
     }
 
     public void start() {
@@ -77,7 +86,8 @@ public final class SweepKeeper {
     private void adopted(long number) {
         adopted = number;
         long jitter = context.randomness().below((int) Math.min(Integer.MAX_VALUE, sweepMillis / 8 + 1));
-        due = context.clock().monotonic().plusMillis(sweepMillis + jitter);
+        adoptedAt = context.clock().monotonic();
+        periodMillis = sweepMillis + jitter;
         announce();
     }
 
@@ -92,7 +102,8 @@ public final class SweepKeeper {
         if (!isKnown || census == null) {
             return;
         }
-        boolean isTime = !due.isAfter(context.clock().monotonic());
+        long millis = wanted.getAsLong() > adopted ? periodMillis / HURRY_FACTOR : periodMillis;
+        boolean isTime = !adoptedAt.plusMillis(millis).isAfter(context.clock().monotonic());
         long next = SweepDecision.next(adopted, census.largest(), census.least().adopted(), isTime);
         if (next > adopted && !isAdopting) {
             isAdopting = true;

@@ -1,9 +1,11 @@
 package dev.stator.node.message;
 
-/** What a store refuses while one of its nodes, or of a linked store, runs a release without it (PROTOCOL rule 40). */
+/** What a store does only while the nodes that take part run a release with it (PROTOCOL rules 40 and 46). */
 public enum Feature {
     /** A node coordinates patches, and shows fields as one object. */
     PATCHES,
     /** A node coordinates renewals, keeps the later expiry of a version, and asks before it destroys one. */
-    RENEWALS
+    RENEWALS,
+    /** An owner finds an expired value old after an hour. */
+    EARLY_PURGES
 }

@@ -32,6 +32,7 @@ public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Na
         return switch (feature) {
             case PATCHES -> 3;
             case RENEWALS -> 4;
+            case EARLY_PURGES -> Integer.MAX_VALUE; // no linked store purges early
         };
     }
 

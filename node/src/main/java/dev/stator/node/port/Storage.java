@@ -105,6 +105,8 @@ public interface Storage {
      * @param valuesSince they are needed only of records that seem changed since this time; 0 for all
      */
     record Wanted(Optional<Key> prefix, boolean values, long valuesSince) {
+        public static final Wanted METADATA = new Wanted(Optional.empty(), false);
+
         public Wanted(Optional<Key> prefix, boolean values) {
             this(prefix, values, 0);
         }

@@ -21,6 +21,9 @@ import dev.stator.node.version.AgeLimits;
 public final class TombstoneHorizon {
     private static final int STEPS = 10;
 
+    /** An hour is this part of ten days. */
+    private static final int EARLY_PARTS = 240;
+
     private final Clock clock;
     private final long lifetimeMillis;
     private long leastOffset = Long.MAX_VALUE; // of the wall clock to the monotonic one
@@ -42,6 +45,17 @@ public final class TombstoneHorizon {
     public AgeLimits limits() {
         long deleted = millis();
         return new AgeLimits(deleted, deleted + (STEPS - 1) * step());
+    }
+
+    /**
+     * The same for a store that purges expired values early (PROTOCOL rule 46). They are old after an hour, in steps of
+     * half an hour. So are field tombstones, which would keep an expired object for as long as a delete.
+     */
+    public AgeLimits earlyLimits() {
+        long age = lifetimeMillis / EARLY_PARTS;
+        long step = Math.max(1, age / 2);
+        long expired = Math.floorDiv(now() - age, step) * step;
+        return new AgeLimits(millis(), expired, expired);
     }
 
     private long step() {

@@ -146,7 +146,9 @@ public final class Sibling {
 
     /** Is this an old tombstone, or a value that expired long ago? */
     boolean isOld(AgeLimits limits) {
-        return isValue() ? expires < limits.expired() : time < limits.deleted();
+        return isValue()
+                ? expires < limits.expired()
+                : time < (role().isTombstone() ? limits.fields() : limits.deleted());
     }
 
     /** The tombstone that users see once this value has expired. It is never stored. */

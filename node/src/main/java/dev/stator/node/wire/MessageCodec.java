@@ -34,10 +34,10 @@ public final class MessageCodec {
     static final int VERSION = 1;
 
     /**
-     * How many times messages were added to those of the first release. A node says it in its welcome, and others send
-     * it only what it reads.
+     * How many times messages or features were added to those of the first release. A node says it in its welcome,
+     * and others send it only what it reads.
      */
-    static final int LEVEL = 7;
+    static final int LEVEL = 8;
 
     // Types on the wire: a number is never reused. Numbers below FIRST belong to the session itself (see Frames).
     static final int FIRST = 16;
@@ -177,6 +177,7 @@ public final class MessageCodec {
         return switch (feature) {
             case PATCHES -> 6;
             case RENEWALS -> 7;
+            case EARLY_PURGES -> 8;
         };
     }
 

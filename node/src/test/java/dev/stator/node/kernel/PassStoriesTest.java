@@ -86,6 +86,50 @@ class PassStoriesTest {
     }
 
     @Test
+    void hurriedPassesReadOnlyMetadataBetweenThoseThatCheckAllValues() {
+        story.shorten(new Lifetimes(1_200_000, 3_600_000, 3_600_000, 24));
+        put(3_000, EXPIRING, new byte[1]);
+        restartAllWhenOld();
+        story.pass(12_000);
+        assertThat(a.metadataPages)
+                .as("in the first pass, to answer the other owners")
+                .isPositive();
+        a.metadataPages = 0;
+
+        a.seeDrained(7);
+        story.pass(63_000);
+
+        assertThat(story.counted(Telemetry.Counter.PURGED)).isEqualTo(3_000);
+        assertThat(a.metadataPages).isPositive();
+    }
+
+    @Test
+    void hurriedPassReadsAllValuesIfNoneHasForATenthOfTheLifetime() {
+        put(3_000, EXPIRING, new byte[1]);
+        restartAllWhenOld();
+        story.pass(100_000);
+        a.metadataPages = 0;
+
+        a.seeDrained(7);
+        story.pass(70_000);
+
+        assertThat(story.counted(Telemetry.Counter.PURGED)).isEqualTo(3_000);
+        assertThat(a.metadataPages).isZero();
+    }
+
+    @Test
+    void firstPassAfterAStartReadsAllValuesThoughItIsHurried() {
+        put(3_000, EXPIRING, new byte[1]);
+        story.hold(MerkleRequest.CompareTombstones.class);
+        restartAllWhenOld();
+
+        story.pass(20_000);
+
+        assertThat(a.passProgress().lastMillis()).isPositive();
+        assertThat(a.metadataPages).isZero();
+    }
+
+    @Test
     @Tag("ci")
     void passWaitsWhileItsBatchesFillTheirMemory() {
         put(16_000, EXPIRING, new byte[1], "x".repeat(1_000));

@@ -324,6 +324,7 @@ public final class Story {
         boolean scansFail;
         boolean scansWait; // with what they have read, until the disk is released
         public int scannedEntries;
+        int metadataPages;
         Set<DiskId> olderNodes = Set.of();
         long readMillis; // of each read of a record
         private int generation;
@@ -644,6 +645,7 @@ public final class Story {
 
         @Override
         public void scanRecords(Span span, Wanted wanted, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
+            metadataPages += wanted.values() ? 0 : 1;
             scan(Table.RECORDS, span, after, limit, then);
         }
 

@@ -289,7 +289,7 @@ final class GossipCluster {
 
         private void sweep() {
             if (sweepMillis > 0) {
-                SweepKeeper keeper = new SweepKeeper(membership, 1, sweepMillis, this);
+                SweepKeeper keeper = new SweepKeeper(membership, 1, sweepMillis, () -> 0, this);
                 sweepKeeper = keeper;
                 keeper.start();
             }

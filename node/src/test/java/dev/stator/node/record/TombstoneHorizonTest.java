@@ -45,6 +45,16 @@ class TombstoneHorizonTest {
     }
 
     @Test
+    void earlyHorizonIsAnHourAgoAndMovesEachHalfHour() {
+        long hour = DAY / 24;
+        pass(hour / 2 - 13);
+        assertThat(horizon.earlyLimits()).isEqualTo(new AgeLimits(90 * DAY, 100 * DAY - hour, 100 * DAY - hour));
+
+        pass(1);
+        assertThat(horizon.earlyLimits().expired()).isEqualTo(100 * DAY - hour / 2);
+    }
+
+    @Test
     void clockThatIsSetForwardMakesNothingOld() { // FAILURES 84
         horizon.millis();
 

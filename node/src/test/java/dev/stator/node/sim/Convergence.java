@@ -26,10 +26,15 @@ import java.util.stream.Collectors;
 final class Convergence {
     private final SimCluster cluster;
     private final List<Key> keys;
+    private final long slowestClock;
 
     Convergence(SimCluster cluster, List<Key> keys) {
         this.cluster = cluster;
         this.keys = keys;
+        this.slowestClock = cluster.nodes().stream()
+                .mapToLong(node -> node.clock().wall().millis())
+                .min()
+                .orElseThrow();
     }
 
     /** Describes each difference. The list is empty when the cluster has converged. */
@@ -51,9 +56,13 @@ final class Convergence {
                 }
             }
         }
-        if (cluster.swarm().purgesSoon()
-                && cluster.remaining().size() == cluster.members().size()) { // a lost member stops all purges
-            findUnpurged(differences);
+        if (cluster.remaining().size() == cluster.members().size()) { // a lost member stops all purges
+            if (cluster.swarm().purgesSoon()) {
+                findUnpurged(new AgeLimits(Long.MAX_VALUE, Long.MAX_VALUE), differences);
+            } else if (cluster.swarm().purgesOnlyEarly
+                    && cluster.nodes().stream().noneMatch(SimNode::isOlder)) {
+                findUnpurged(new AgeLimits(0, slowestClock, slowestClock), differences);
+            }
         }
         int partitions = cluster.swarm().settings.partitions();
         for (SimNode node : cluster.nodes()) {
@@ -78,10 +87,10 @@ final class Convergence {
     }
 
     /** Deleted keys are purged, even if an owner missed the put and the delete (FAILURES 97). */
-    private void findUnpurged(List<String> differences) {
+    private void findUnpurged(AgeLimits limits, List<String> differences) {
         for (Key key : keys) {
             for (SimNode owner : cluster.owners(key)) {
-                if (state(owner, key).isOld(new AgeLimits(Long.MAX_VALUE, Long.MAX_VALUE))) {
+                if (state(owner, key).isOld(limits)) {
                     differences.add(owner + " still has " + state(owner, key) + " of " + key);
                 }
             }

@@ -13,6 +13,7 @@ final class Faults {
     static final Fault ROLLING_RESTARTS = Fault.of("rolling-restarts", 3 * SECONDS, NodeFaults::restartNext);
     static final Fault GRACEFUL_RESTARTS = Fault.of("graceful-restarts", SECONDS, NodeFaults::restartNextGracefully);
     static final Fault BRIEF_PAUSES = Fault.of("brief-pauses", 2 * SECONDS, NodeFaults::pauseBriefly);
+    static final Fault RELEASES = Fault.of("releases", 4 * SECONDS, NodeFaults::changeRelease);
     static final Fault CLOCK_JUMPS = Fault.of("clock-jumps", 5 * SECONDS, NodeFaults::setClock);
 
     static final Fault PARTITIONS = Fault.of("partitions", 4 * SECONDS, NetworkFaults::partition);

@@ -59,6 +59,15 @@ final class NodeFaults {
         }
     }
 
+    /** One node is upgraded, or now and then downgraded. */
+    static void changeRelease(SimCluster cluster, Chance chance) {
+        SimNode node = chance.oneOf(cluster.nodes());
+        boolean isOlder = chance.happens(0.25);
+        if (isOlder != node.isOlder()) {
+            node.restartAs(isOlder, chance.logarithmic(50 * MILLIS, 5 * SECONDS));
+        }
+    }
+
     /** One process stops for so short a time that no peer suspects it. */
     static void pauseBriefly(SimCluster cluster, Chance chance) {
         if (cluster.nodes().stream().noneMatch(SimNode::isPaused)) {

@@ -288,6 +288,21 @@ enum Purpose {
             swarm.lifetimes = new Lifetimes(
                     chance.between(500, 8_000), chance.between(1_000, 4_000), chance.between(1_000, 20_000), 24);
         }
+        earlyPurges(swarm, chance.fork("early"));
+    }
+
+    /** In half of the swarms only expired values are purged within the run, and releases may be mixed (rule 46). */
+    private static void earlyPurges(Swarm swarm, Chance chance) {
+        if (chance.happens(0.5)) {
+            swarm.purgesOnlyEarly = true;
+            swarm.lifetimes = new Lifetimes(
+                    chance.between(600_000, 2_400_000),
+                    chance.between(24_000, 96_000),
+                    chance.between(1_000, 20_000),
+                    24);
+            swarm.chaosNanos *= 2;
+            swarm.faults.putAll(some(chance, 0.5, 4 * SECONDS, Faults.RELEASES));
+        }
     }
 
     /** W is a majority and no disk loses data, so the owners that a node reaches include one with each renewal. */
@@ -317,6 +332,7 @@ enum Purpose {
         swarm.users = chance.between(3, 6);
         swarm.thinkNanos = chance.logarithmic(100 * MILLIS, 700 * MILLIS);
         swarm.skewMillis = chance.oneOf(List.of(0L, 100L, 400L, 60_000L));
+        earlyPurges(swarm, chance.fork("early"));
     }
 
     /** Sets one shard, fast disks, right clocks, and enough time for several purges. */

@@ -43,6 +43,7 @@ final class Regions {
     final Scheduler scheduler = new Scheduler();
     final List<SimCluster> stores = new ArrayList<>();
     final InStepPromise inStep = new InStepPromise(this);
+    Lifetimes lifetimes = new Lifetimes(5_000, 4_000, 20_000, 4);
     private final Trace trace = new Trace(scheduler, false, line -> {});
     private final Chance chance;
     private final Map<List<String>, Way> ways = new HashMap<>();
@@ -69,7 +70,7 @@ final class Regions {
                 partitions,
                 conflicts,
                 StoreSettings.Durability.FSYNC);
-        swarm.lifetimes = new Lifetimes(5_000, 4_000, 20_000, 4);
+        swarm.lifetimes = lifetimes;
         swarm.faults = new LinkedHashMap<>();
         swarm.load = LoadPhases.ALWAYS_BUSY;
         swarm.operationsMax = 1_000;

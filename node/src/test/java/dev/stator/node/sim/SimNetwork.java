@@ -259,6 +259,7 @@ final class SimNetwork {
     }
 
     private void deliver(SimNode from, SimNode to, Message message) {
+        to.heard(from);
         cluster.trace().note("arrive", from.index(), to.index(), message);
         cluster.history().onArrive(from, to, message);
         to.kernel().receive(from.id(), message);
@@ -299,6 +300,9 @@ final class SimNetwork {
             boolean missesPings = peer.isPaused() && !cluster.swarm().appliesPatchesInTurn; // its pauses are brief
             boolean works = peer.isUp() && !missesPings && isOpen(link(node, peer)) && isOpen(link(peer, node));
             cluster.trace().note(works ? "reaches" : "cannot-reach", node.index(), peer.index(), "");
+            if (works) {
+                node.heard(peer);
+            }
             node.kernel().reachable(peer.id(), works);
         }
     }

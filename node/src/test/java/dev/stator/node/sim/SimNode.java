@@ -7,6 +7,7 @@ import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
+import dev.stator.node.message.Feature;
 import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.message.Message;
@@ -27,6 +28,7 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +57,8 @@ final class SimNode {
     private boolean isCloned;
     private boolean isSwitchedOff;
     private boolean isStopping;
+    private boolean isOlder;
+    private final Set<DiskId> olderPeers = new HashSet<>();
     private boolean isPaused;
     private long pausedSince;
     private long pausedNanos;
@@ -163,6 +167,7 @@ final class SimNode {
             return;
         }
         generation++;
+        olderPeers.clear();
         startedAt = cluster.now();
         Chance born = chance.fork("life" + generation);
         Optional<RingState> ring = disk.open(() -> cluster.diskFailed(this));
@@ -226,7 +231,7 @@ final class SimNode {
         cluster.network().changed(this);
     }
 
-    private static Network network(BiConsumer<DiskId, Message> sender, ToIntFunction<DiskId> roundTripMillis) {
+    private Network network(BiConsumer<DiskId, Message> sender, ToIntFunction<DiskId> roundTripMillis) {
         return new Network() {
             @Override
             public void send(DiskId to, Message message) {
@@ -236,6 +241,12 @@ final class SimNode {
             @Override
             public int roundTripMillis(DiskId to) {
                 return roundTripMillis.applyAsInt(to);
+            }
+
+            /** An older node counts itself, so that it purges nothing early and follows no peer's marks. */
+            @Override
+            public Set<DiskId> nodesWithout(Feature feature) {
+                return feature != Feature.EARLY_PURGES ? Set.of() : isOlder ? Set.of(id) : olderPeers;
             }
         };
     }
@@ -277,6 +288,25 @@ final class SimNode {
     void restart(boolean isPowerLost, long downNanos) {
         crash(isPowerLost);
         cluster.after(downNanos, this::start);
+    }
+
+    /** The process starts again, of this release or of one that purges no value early (PROTOCOL rule 46). */
+    void restartAs(boolean older, long downNanos) {
+        restart(false, downNanos);
+        isOlder = older;
+    }
+
+    boolean isOlder() {
+        return isOlder;
+    }
+
+    /** The node learns the release of a peer, as from its welcome. */
+    void heard(SimNode peer) {
+        if (peer.isOlder) {
+            olderPeers.add(peer.id);
+        } else {
+            olderPeers.remove(peer.id);
+        }
     }
 
     /** The process takes no further requests, ends the ones that it has, and starts again. */

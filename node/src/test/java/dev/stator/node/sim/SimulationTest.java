@@ -73,6 +73,7 @@ class SimulationTest {
             "disks exchanged",
             "disk copied",
             "fault latecomers",
+            "fault releases",
             "ring change",
             "partition dropped",
             "checked a deleted hint",

@@ -60,6 +60,8 @@ final class Swarm {
     long hintBytesMax;
     /** The times for which tombstones, hints and old actors are kept. */
     Lifetimes lifetimes;
+    /** Whether expired values are old within seconds, and the tombstones of deletes not within the run. */
+    boolean purgesOnlyEarly;
 
     int keys;
     /** Whether each key has one user. */
@@ -237,7 +239,7 @@ final class Swarm {
 
     /** Returns whether all deleted keys must be purged soon after the faults have ended. */
     boolean purgesSoon() {
-        return purges() && skewMillis == 0 && !has(Faults.CLOCK_JUMPS);
+        return purges() && !purgesOnlyEarly && skewMillis == 0 && !has(Faults.CLOCK_JUMPS);
     }
 
     /**

@@ -94,7 +94,7 @@ public final class PrometheusTelemetry implements Telemetry {
             case HINT_WEAK -> "Hints for writes that W owners already have, so that they expire after some hours.";
             case HINT_EXPIRED -> "Expired hints for writes that W owners already have.";
             case EXPIRED_DELETED -> "Keys whose expired values were deleted because the disk was filling up.";
-            case PURGED -> "Deleted keys whose tombstones were purged.";
+            case PURGED -> "Deleted or expired keys that were purged.";
             case PRUNED -> "Records whose version vectors were pruned of former writers.";
             case TREE_EXCHANGE -> "Partitions that anti-entropy compared with another owner and repaired.";
             case LEAF_REBUILT -> "Merkle tree leaves that did not match their records; stays 0.";

@@ -15,12 +15,12 @@ final class PurgeMutants {
             breaking("rule 14: purged by proof, not by age", "purge by age")
                     .foundBy(19)
                     .in("antientropy/PurgeDecision", "            return AGREE;\n", "            return PURGE;\n")
-                    .in("antientropy/PurgeDecision", "return drained >= agreed.sweep() + SWEEPS;", "return true;")
+                    .in("antientropy/PurgeDecision", "return drained >= sweepNeeded(agreed);", "return true;")
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", "")
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: every member has drained", "purge by owners only")
                     .foundBy(65)
-                    .in("antientropy/PurgeDecision", "return drained >= agreed.sweep() + SWEEPS;", "return true;"),
+                    .in("antientropy/PurgeDecision", "return drained >= sweepNeeded(agreed);", "return true;"),
             breaking("rule 14: all owners agree", "purge though an owner objects")
                     .foundBy(993)
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", ""),
@@ -37,8 +37,8 @@ final class PurgeMutants {
                             "if (!record.state().isAbsent() &&")
                     .in(
                             "antientropy/Tombstones",
-                            "                        == PurgeDecision.PURGE) {",
-                            "                        != null) {"),
+                            "owners.placement()) == PurgeDecision.PURGE) {",
+                            "owners.placement()) != null) {"),
             breaking("rule 15: nothing older than 10 s arrives", "purge without message age")
                     .foundBy(1843)
                     .in("wire/MessageCodec", "return type >= FIRST && type < ANNOUNCE;", "return false;")
