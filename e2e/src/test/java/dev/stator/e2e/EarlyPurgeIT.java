@@ -33,10 +33,10 @@ class EarlyPurgeIT {
             "STATOR_TOMBSTONE_MILLIS", Long.toString(Duration.ofDays(10).toMillis() / DIVISOR),
             "STATOR_SWEEP_MILLIS", Long.toString(Duration.ofHours(6).toMillis() / DIVISOR));
     private static final Duration STAY_MAX = Duration.ofHours(4).dividedBy(DIVISOR);
-    private static final Duration TTL = Duration.ofSeconds(30);
+    private static final Duration TIME_TO_WRITE = Duration.ofSeconds(100);
 
-    private static final int KEYS = 50_000;
-    private static final int VALUE_BYTES = 4_000;
+    private static final int KEYS = 20_000;
+    private static final int VALUE_BYTES = 8_000;
     private static final int RENEWED_EVERY = 20;
     private static final int EXPIRED = KEYS - KEYS / RENEWED_EVERY;
     private static final double FILES_SHARE_MAX = 0.4;
@@ -48,15 +48,16 @@ class EarlyPurgeIT {
     void expiredValuesLeaveAllDisksAndRenewedOnesStay() throws Exception {
         try (Cluster cluster = Cluster.upWith(TIMES, directory, Cluster.ofNodes(3));
                 StatorClient client = cluster.patientClient()) {
-            Instant firstExpiry = Instant.now().plus(TTL);
-            write(client);
+            Instant expiry = Instant.now().plus(TIME_TO_WRITE);
+            write(client, expiry);
             List<Long> before = fileBytes(cluster);
             System.out.println("  early purge: bytes of the files before " + before);
+            assertThat(before).allMatch(bytes -> bytes >= (long) KEYS * VALUE_BYTES);
 
-            await("purged", firstExpiry, () -> perNode(cluster, "stator_purged_total").stream()
+            await("purged", expiry, () -> perNode(cluster, "stator_purged_total").stream()
                     .allMatch(keys -> keys >= EXPIRED));
             System.out.println("  early purge: bytes of the files at the purge " + fileBytes(cluster));
-            await("freed", firstExpiry, () -> fileBytes(cluster).stream()
+            await("freed", expiry, () -> fileBytes(cluster).stream()
                     .allMatch(bytes -> bytes <= FILES_SHARE_MAX * KEYS * VALUE_BYTES));
             System.out.println("  early purge: bytes of the files after " + fileBytes(cluster));
 
@@ -67,29 +68,29 @@ class EarlyPurgeIT {
         }
     }
 
-    /** Random bytes cannot be compressed. */
-    private static void write(StatorClient client) {
+    /** All values expire at one time. Random bytes cannot be compressed. */
+    private static void write(StatorClient client, Instant expiry) {
         SplittableRandom random = new SplittableRandom(46);
         for (int first = 0; first < KEYS; first += RENEWED_EVERY) {
             List<CompletableFuture<WriteResult>> puts = new ArrayList<>();
             for (int i = first; i < first + RENEWED_EVERY; i++) {
                 byte[] value = new byte[VALUE_BYTES];
                 random.nextBytes(value);
-                puts.add(client.put(key(i), value, WriteOptions.PLAIN.withTtl(TTL)));
+                puts.add(
+                        client.put(key(i), value, WriteOptions.PLAIN.withTtl(Duration.between(Instant.now(), expiry))));
             }
             puts.forEach(put -> assertThat(put.join()).isInstanceOf(WriteResult.Written.class));
             assertThat(client.touch(key(first), Duration.ofHours(1)).join()).isInstanceOf(TouchResult.Renewed.class);
         }
     }
 
-    /** The time counts from the first expiry, so it is a bound for each value. */
-    private static void await(String what, Instant firstExpiry, BooleanSupplier isDone) throws InterruptedException {
+    private static void await(String what, Instant expiry, BooleanSupplier isDone) throws InterruptedException {
         while (!isDone.getAsBoolean()) {
-            assertThat(Instant.now()).as("time until all is " + what).isBefore(firstExpiry.plus(STAY_MAX));
+            assertThat(Instant.now()).as("time until all is " + what).isBefore(expiry.plus(STAY_MAX));
             Thread.sleep(1_000);
         }
         System.out.println("  early purge: " + what + " "
-                + Duration.between(firstExpiry, Instant.now()).toSeconds() + " s after the first expiry");
+                + Duration.between(expiry, Instant.now()).toSeconds() + " s after the expiry");
     }
 
     private static Key key(int number) {
@@ -102,15 +103,15 @@ class EarlyPurgeIT {
                 .toList();
     }
 
-    /** All files count but the reserve, also the write-ahead log. A file that is deleted meanwhile is empty. */
+    /** All files of the database count, also its write-ahead log. A file that is deleted meanwhile is empty. */
     private static List<Long> fileBytes(Cluster cluster) {
         return cluster.nodes().stream()
-                .map(node -> bytesOf(new File(node.data())))
+                .map(node -> bytesOf(new File(node.data(), "db")))
                 .toList();
     }
 
     private static long bytesOf(File file) {
-        File[] inside = file.listFiles((parent, name) -> !name.equalsIgnoreCase("reserve"));
+        File[] inside = file.listFiles();
         return inside == null
                 ? file.length()
                 : Arrays.stream(inside).mapToLong(EarlyPurgeIT::bytesOf).sum();
