@@ -62,13 +62,13 @@ class BlobFilesTest extends OpenEngine {
     void onlyRecordsFromTheThresholdAreBlobs() throws IOException {
         long before = blobBytes();
 
-        write(KEYS, KEYS + 1_000, 3_900);
+        write(KEYS, KEYS + 1_000, 1_900);
         flush();
         assertThat(blobBytes()).isEqualTo(before);
 
-        write(KEYS, KEYS + 1_000, 4_096);
+        write(KEYS, KEYS + 1_000, 2_048);
         flush();
-        assertThat(blobBytes() - before).isGreaterThan(4_096_000);
+        assertThat(blobBytes() - before).isGreaterThan(2_048_000);
     }
 
     @Test

@@ -26,7 +26,7 @@ final class KilledWriter {
     static final int KEYS = 40;
     private static final int IN_FLIGHT = 100;
     private static final String PADDING = "x".repeat(1000);
-    private static final String BLOB_PADDING = "x".repeat((int) (8 * RocksOptions.BLOB_BYTES_MIN));
+    private static final String BLOB_PADDING = "x".repeat(32 * 1024);
     private static final int WRITES_PER_BLOB = 7;
     private static final int BLOB_KEYS = 100;
     private static final long MIB = 1 << 20;

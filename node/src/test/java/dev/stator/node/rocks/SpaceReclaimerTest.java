@@ -161,10 +161,10 @@ class SpaceReclaimerTest extends OpenEngine {
     private List<Key> writeSmallValues() throws IOException {
         SplittableRandom random = new SplittableRandom(12);
         List<Key> keys =
-                IntStream.range(0, 3_000).mapToObj(i -> Key.of("small" + i)).toList();
+                IntStream.range(0, 4_000).mapToObj(i -> Key.of("small" + i)).toList();
         List<Change> puts = new ArrayList<>();
         for (Key key : keys) {
-            byte[] value = new byte[3_000];
+            byte[] value = new byte[1_900];
             random.nextBytes(value);
             puts.add(new Change.Put(Table.RECORDS, key, TestRecords.record(value)));
         }

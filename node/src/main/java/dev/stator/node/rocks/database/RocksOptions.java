@@ -33,7 +33,7 @@ public record RocksOptions(
         Duration bufferedSyncDelay,
         double stagger) {
     /** A record of this size goes to a blob file, in a database of any size. docs/BENCHMARKS.md has the reasons. */
-    public static final long BLOB_BYTES_MIN = 4096;
+    public static final long BLOB_BYTES_MIN = 2048;
 
     private static final long MIB = 1024 * 1024;
     private static final int TABLES_PER_DISK_MIN = 256;
