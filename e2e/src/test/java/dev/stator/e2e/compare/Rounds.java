@@ -4,11 +4,14 @@ import dev.stator.e2e.large.Pace;
 import dev.stator.e2e.large.Progress;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +29,7 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
         printHeader(title);
         Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
         Map<String, Tail> tails = new LinkedHashMap<>();
+        Map<Workload, List<List<Turn>>> rounds = new LinkedHashMap<>();
         for (int round = 1; round <= count; round++) {
             for (Map.Entry<Workload, Pace> entry : paces.entrySet()) {
                 List<Turn> turns = takeTurns(round, entry.getKey(), entry.getValue());
@@ -33,12 +37,18 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
                 if (entry.getValue().perSecond() > 0) {
                     tails.putAll(tails(round, entry.getKey(), turns));
                 }
+                rounds.computeIfAbsent(entry.getKey(), workload -> new ArrayList<>())
+                        .add(turns);
                 sums.merge(entry.getKey(), turns, Rounds::add);
             }
         }
         if (count > 1) {
             printHeader(title + ", all rounds");
             sums.forEach((workload, turns) -> print("all", workload, turns));
+            System.out.printf(
+                    "%nLowest and highest ratio to %s in a round:%n%n",
+                    systems.get(0).name());
+            rounds.forEach(this::printRanges);
         }
         tails.forEach((name, tail) -> tail.print(name));
         Map<Workload, Double> slowest = new LinkedHashMap<>();
@@ -123,6 +133,24 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
                     figure(2, turn.cpu().stolen() / turn.cpu().clock()),
                     figure(2, turn.cpu().others() / turn.cpu().clock()));
         }
+    }
+
+    private void printRanges(Workload workload, List<List<Turn>> rounds) {
+        for (int index = 1; index < systems.size(); index++) {
+            System.out.printf(
+                    "- %s, %s: CPU %s, p99.9 %s%n",
+                    workload.name(),
+                    systems.get(index).name(),
+                    range(rounds, index, Turn::cpuMicros),
+                    range(rounds, index, turn -> turn.latencyMillis(99.9)));
+        }
+    }
+
+    private static String range(List<List<Turn>> rounds, int index, ToDoubleFunction<Turn> measure) {
+        DoubleSummaryStatistics ratios = rounds.stream()
+                .mapToDouble(turns -> measure.applyAsDouble(turns.get(index)) / measure.applyAsDouble(turns.get(0)))
+                .summaryStatistics();
+        return figure(2, ratios.getMin()) + " to " + figure(2, ratios.getMax());
     }
 
     private static String figure(int decimals, double value) {

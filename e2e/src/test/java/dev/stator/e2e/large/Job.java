@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 enum Job {
     LOAD,
     SIZING,
+    DELETE,
     PREFIX,
     NODE_RETURNS,
     REFILL,
@@ -51,6 +52,7 @@ enum Job {
         switch (this) {
             case LOAD -> LoadJob.run(run);
             case SIZING -> SizingJob.run(run);
+            case DELETE -> DeleteJob.run(run);
             case PREFIX -> PrefixJob.run(run);
             case NODE_RETURNS -> NodeReturnsJob.run(run);
             case REFILL -> RefillJob.run(run);
