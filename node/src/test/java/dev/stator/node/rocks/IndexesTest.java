@@ -129,7 +129,7 @@ class IndexesTest extends OpenEngine {
     @Test
     void pageLeavesOutWhatWasWrittenOrDroppedSinceItWasRead() throws RocksDBException {
         RecordIndex index = engine.database().index();
-        List<QueuedWrite.Encoded> page = List.of(IndexKey.entry(Key.of("k0"), IndexEntry.UNREADABLE));
+        List<QueuedWrite.Encoded> page = List.of(IndexKey.entry(Key.of("k0"), IndexEntry.unreadable()));
 
         index.beginPage();
         putAll("k", 1, "new");

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  * values has no metadata, since the record itself is hardly larger.
  */
 public final class IndexEntry {
-    /** The entry of a record that could not be read. It says that the key exists. */
-    public static final byte[] UNREADABLE = new byte[Long.BYTES];
-
     private static final int SMALL_BYTES_MAX = 255;
 
     private IndexEntry() {}
+
+    /** The entry of a record that could not be read. It says that the key exists. */
+    public static byte[] unreadable() {
+        return new byte[Long.BYTES];
+    }
 
     public static boolean isSmall(StoredRecord record) {
         KeyState state = record.state();

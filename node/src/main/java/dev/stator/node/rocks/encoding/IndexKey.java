@@ -16,10 +16,6 @@ import java.util.List;
  * </pre>
  */
 public final class IndexKey {
-    public static final byte[] FIRST = {(byte) 0xfe};
-    public static final byte[] FIRST_NAME = {(byte) 0xff};
-    public static final byte[] END = {(byte) 0xff, (byte) 0xff};
-
     private static final byte POSITIONS = (byte) 0xfe;
     private static final byte NAMES = (byte) 0xff;
     private static final int BEFORE_KEY_BYTES = 1 + Long.BYTES;
@@ -27,6 +23,18 @@ public final class IndexKey {
     private static final byte[] NOTHING = {};
 
     private IndexKey() {}
+
+    public static byte[] beforeAll() {
+        return new byte[] {POSITIONS};
+    }
+
+    public static byte[] beforeNames() {
+        return new byte[] {NAMES};
+    }
+
+    public static byte[] afterAll() {
+        return new byte[] {NAMES, (byte) 0xff};
+    }
 
     public static boolean isOne(QueuedWrite.Encoded change) {
         return change.family() == Family.NOTES && (change.key()[0] == POSITIONS || change.key()[0] == NAMES);
@@ -67,7 +75,7 @@ public final class IndexKey {
 
     /** A bound that sorts after every key at this position. */
     public static byte[] after(long position) {
-        return position == -1 ? FIRST_NAME : before(position + 1);
+        return position == -1 ? beforeNames() : before(position + 1);
     }
 
     private static byte[] at(long position, byte[] key) {

@@ -100,7 +100,7 @@ public final class IndexBuilder {
                 }
                 byte[] indexed = entry.record() instanceof Storage.Lookup.Found found
                         ? IndexEntry.of(key, found.record(), new ByteSink(ENTRY_BYTES))
-                        : IndexEntry.UNREADABLE;
+                        : IndexEntry.unreadable();
                 entries.add(IndexKey.entry(key, indexed));
             }
             Key last = page.resumeAfter().orElse(null);

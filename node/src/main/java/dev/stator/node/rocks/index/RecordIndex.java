@@ -37,7 +37,7 @@ public final class RecordIndex {
      * Exists while the index by position is built beside a complete index of names. It lies before the first name, so
      * that a release that deletes all names deletes it too.
      */
-    private static final byte[] NAMED_NOTE = IndexKey.FIRST_NAME;
+    private static final byte[] NAMED_NOTE = IndexKey.beforeNames();
 
     /** Which of the indexes the release that wrote last has kept in step with the records. */
     public enum Kept {
@@ -67,7 +67,7 @@ public final class RecordIndex {
 
     private void discard(boolean keepsNames) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
-            batch.deleteRange(notes, IndexKey.FIRST, keepsNames ? IndexKey.FIRST_NAME : IndexKey.END);
+            batch.deleteRange(notes, IndexKey.beforeAll(), keepsNames ? IndexKey.beforeNames() : IndexKey.afterAll());
             if (keepsNames) {
                 batch.put(notes, NAMED_NOTE, new byte[1]);
             }
