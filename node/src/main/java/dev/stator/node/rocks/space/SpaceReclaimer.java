@@ -179,10 +179,10 @@ public final class SpaceReclaimer {
             return false;
         }
         long[] deleted = counts(best, width); // what is deleted from now on is compacted another time
-        database.flush(); // of all families, which frees the log too
         if (best == HINTS) {
             database.compact(Family.HINTS, null, null);
         } else {
+            database.flush(); // of all families, which frees the log too
             database.compactRecords(span(best, width));
             compactMetadata(span(best, width));
         }
