@@ -17,8 +17,8 @@ spec:
   - name: std
     replicas: 6
     resources:
-      requests: {cpu: 4, memory: 16Gi}
-      limits: {memory: 16Gi}
+      requests: {cpu: 4, memory: 24Gi}
+      limits: {memory: 24Gi}
     storage:
       size: 500Gi
       storageClassName: ssd # yours, and fixed; choose one with allowVolumeExpansion and WaitForFirstConsumer

@@ -35,7 +35,7 @@ class ProductionIT {
         assertThat(kubectl.json("pod/cart-std-0")
                         .at("/spec/containers/0/resources/limits/memory")
                         .asText())
-                .isEqualTo("16Gi");
+                .isEqualTo("24Gi");
         assertThat(kubectl.json("pvc/data-cart-std-0")
                         .at("/spec/resources/requests/storage")
                         .asText())
@@ -45,7 +45,7 @@ class ProductionIT {
 
     /** Lets the pods fit a host without zones. No backup begins, since the test has no bucket. */
     private static String forOneSmallHost(String manifest) {
-        return manifest.replace("requests: {cpu: 4, memory: 16Gi}", "requests: {cpu: 25m, memory: 256Mi}")
+        return manifest.replace("requests: {cpu: 4, memory: 24Gi}", "requests: {cpu: 25m, memory: 256Mi}")
                 .replaceFirst("storageClassName: .*", "")
                 .replace("    template:\n", "    template:\n      " + KubernetesStore.QUICK_START + "\n")
                 .replace("DoNotSchedule", "ScheduleAnyway")
