@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The storage of one shard, on top of the node's {@link RocksEngine}. All calls run on the shard's loop. All writes of
- * one turn of the loop go to the {@code commit.GroupCommit} as one batch, so the shards share a queue once per turn and not
- * once per write.
+ * one turn of the loop go to the {@code commit.GroupCommit} as one batch, so the shards share a queue once per turn and
+ * not once per write.
  */
 final class RocksStorage implements Storage {
     private static final Logger log = LoggerFactory.getLogger(RocksStorage.class);

@@ -245,6 +245,13 @@ public final class RocksDatabase implements AutoCloseable {
                 .build());
     }
 
+    /** Sets the size of the tables of records that compactions write from now on. */
+    public void resizeTables(long bytes) throws RocksDBException {
+        database.setOptions(MutableColumnFamilyOptions.builder()
+                .setTargetFileSizeBase(bytes)
+                .build());
+    }
+
     /** The size of the tables of records above the last level. */
     public long upperTableBytes() {
         List<LevelMetaData> levels = database.getColumnFamilyMetaData().levels();

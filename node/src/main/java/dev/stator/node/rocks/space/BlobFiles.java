@@ -50,6 +50,7 @@ public final class BlobFiles {
     private final AtomicLong drops = new AtomicLong();
     private long dropsSeen;
     private long dropsCollected;
+    private long bytesPerTable;
     private double copiedShare; // of the blob files, as RocksDB knows it; NaN after a change has failed
     private boolean hasFailed;
     private volatile Optional<BackgroundBudget> budget = Optional.empty();
@@ -59,6 +60,7 @@ public final class BlobFiles {
     public BlobFiles(RocksDatabase database, RocksOptions options) {
         this.database = database;
         this.options = options;
+        this.bytesPerTable = options.tableBytes();
     }
 
     public void start() {
@@ -86,11 +88,15 @@ public final class BlobFiles {
         }
     }
 
-    /** Runs a collection if one is due; true if one has run. */
+    /** Sizes the tables, and runs a collection if one is due; true if one has run. */
     public synchronized boolean steer() {
         try {
             copy(0, 0); // after a collection has failed
             BlobPolicy policy = policy();
+            if (bytesPerTable != policy.bytesPerTable()) {
+                database.resizeTables(policy.bytesPerTable());
+                bytesPerTable = policy.bytesPerTable();
+            }
             Urgency urgency = urgency(policy);
             boolean isDue = urgency != Urgency.NOT_DUE && !yields(urgency, 0, 0);
             if (isDue) {

@@ -24,6 +24,12 @@ record BlobPolicy(RocksOptions options, long tableBytes, long blobBytes, long ga
     private static final double FULL_SHARE = 0.9;
     private static final int FREE_BYTES_PER_COLLECTED_BYTE = 3;
     private static final long FILES_ALWAYS_ALLOWED = 1024;
+    private static final int TABLE_DIVISOR = 4;
+
+    /** The size of one table. It is smaller where blobs hold most of the data, so that a collection can take more. */
+    long bytesPerTable() {
+        return options.tableBytes() / (blobBytes > TABLE_DIVISOR * tableBytes ? TABLE_DIVISOR : 1);
+    }
 
     /**
      * How soon to collect. Under even overwrites, collection writes each value 0.7 times more with a third of garbage,
@@ -88,7 +94,7 @@ record BlobPolicy(RocksOptions options, long tableBytes, long blobBytes, long ga
      */
     private long collectedBytes() {
         long worthwhile = blobBytes / 2 + tableBytes;
-        long divisible = options.compactionBytesMax() * Math.max(1, tableBytes / options.tableBytes());
+        long divisible = (long) (options.compactionBytesMax() * Math.max(1, tables()));
         long fitting = (disk.capacityBytes() - disk.usedBytes()) / FREE_BYTES_PER_COLLECTED_BYTE;
         return Math.max(1, Math.min(worthwhile, Math.min(divisible, fitting)));
     }
@@ -98,8 +104,11 @@ record BlobPolicy(RocksOptions options, long tableBytes, long blobBytes, long ga
      * collection writes a file for each table, so it lowers their number only if it takes more than that.
      */
     private boolean hasTooManyFiles() {
-        double tables = (double) tableBytes / options.tableBytes();
         double collections = Math.max(1, (double) blobBytes / collectedBytes());
-        return files > FILES_ALWAYS_ALLOWED + 2 * tables * collections + 2.0 * blobBytes / options.writeBufferBytes();
+        return files > FILES_ALWAYS_ALLOWED + 2 * tables() * collections + 2.0 * blobBytes / options.writeBufferBytes();
+    }
+
+    private double tables() {
+        return (double) tableBytes / bytesPerTable();
     }
 }

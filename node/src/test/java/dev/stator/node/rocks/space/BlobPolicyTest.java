@@ -19,6 +19,14 @@ class BlobPolicyTest {
             new RocksOptions(64 * MIB, 16 * MIB, 256 * MIB, 3, 2, 8, 1024, MIB, Duration.ZERO, 1);
 
     @Test
+    void tablesAreSmallerOnlyWhereBlobsHoldMostOfTheData() {
+        assertThat(new BlobPolicy(OPTIONS, 100 * GIB, 100 * GIB, 0, 0, disk(0)).bytesPerTable())
+                .isEqualTo(256 * MIB);
+        assertThat(new BlobPolicy(OPTIONS, GIB, 100 * GIB, 0, 0, disk(0)).bytesPerTable())
+                .isEqualTo(64 * MIB);
+    }
+
+    @Test
     void fullerDiskAllowsLessGarbage() {
         assertThat(withGarbage(25, 0.2).urgency(false, () -> 0)).isEqualTo(Urgency.NOT_DUE);
         assertThat(withGarbage(30, 0.2).urgency(false, () -> 0)).isEqualTo(Urgency.URGENT);
@@ -91,7 +99,7 @@ class BlobPolicyTest {
 
         long collected = blobs / 1_000 * policy.newestCollected(equalFiles(1_000, blobs));
 
-        assertThat(collected).as("worth a rewrite of the tables").isGreaterThan(2 * tables);
+        assertThat(collected).as("worth a rewrite of the tables").isGreaterThan(Math.min(40 * tables, blobs / 2) - GIB);
         assertThat(collected / policy.steps()).isLessThan(7 * GIB);
     }
 
