@@ -7,13 +7,13 @@ import dev.stator.client.StatorClient;
 import dev.stator.client.TouchResult;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
+import dev.stator.e2e.large.FileTrees;
 import dev.stator.ring.Key;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -106,14 +106,7 @@ class EarlyPurgeIT {
     /** All files of the database count, also its write-ahead log. A file that is deleted meanwhile is empty. */
     private static List<Long> fileBytes(Cluster cluster) {
         return cluster.nodes().stream()
-                .map(node -> bytesOf(new File(node.data(), "db")))
+                .map(node -> FileTrees.bytes(new File(node.data(), "db").toPath()))
                 .toList();
-    }
-
-    private static long bytesOf(File file) {
-        File[] inside = file.listFiles();
-        return inside == null
-                ? file.length()
-                : Arrays.stream(inside).mapToLong(EarlyPurgeIT::bytesOf).sum();
     }
 }

@@ -27,7 +27,6 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
     /** Returns the rate of the slowest system under each workload. */
     Map<Workload, Double> run(String title, Map<Workload, Pace> paces) throws IOException, InterruptedException {
         printHeader(title);
-        Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
         Map<String, Tail> tails = new LinkedHashMap<>();
         Map<Workload, List<List<Turn>>> rounds = new LinkedHashMap<>();
         for (int round = 1; round <= count; round++) {
@@ -39,9 +38,11 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
                 }
                 rounds.computeIfAbsent(entry.getKey(), workload -> new ArrayList<>())
                         .add(turns);
-                sums.merge(entry.getKey(), turns, Rounds::add);
             }
         }
+        Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
+        rounds.forEach((workload, all) ->
+                sums.put(workload, all.stream().reduce(Rounds::add).orElseThrow()));
         if (count > 1) {
             printHeader(title + ", all rounds");
             sums.forEach((workload, turns) -> print("all", workload, turns));
