@@ -32,6 +32,10 @@ class EarlyPurgeIT {
     private static final Map<String, String> TIMES = Map.of(
             "STATOR_TOMBSTONE_MILLIS", Long.toString(Duration.ofDays(10).toMillis() / DIVISOR),
             "STATOR_SWEEP_MILLIS", Long.toString(Duration.ofHours(6).toMillis() / DIVISOR));
+
+    /** The background pass pauses after each partition, so the default of 1,024 is divided too. */
+    private static final String MANIFEST = Cluster.ofNodes(3).replace("partitions: 64", "partitions: 32");
+
     private static final Duration STAY_MAX = Duration.ofHours(4).dividedBy(DIVISOR);
     private static final Duration TIME_TO_WRITE = Duration.ofSeconds(100);
 
@@ -46,7 +50,7 @@ class EarlyPurgeIT {
 
     @Test
     void expiredValuesLeaveAllDisksAndRenewedOnesStay() throws Exception {
-        try (Cluster cluster = Cluster.upWith(TIMES, directory, Cluster.ofNodes(3));
+        try (Cluster cluster = Cluster.upWith(TIMES, directory, MANIFEST);
                 StatorClient client = cluster.patientClient()) {
             Instant expiry = Instant.now().plus(TIME_TO_WRITE);
             write(client, expiry);
