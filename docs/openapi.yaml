@@ -531,9 +531,11 @@ paths:
       summary: Get the ring and its members
       parameters:
         - $ref: '#/components/parameters/Owners'
+        - $ref: '#/components/parameters/IfRingChanged'
         - $ref: '#/components/parameters/Deadline'
       responses:
         '200': {$ref: '#/components/responses/Ring'}
+        '304': {$ref: '#/components/responses/RingNotModified'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -550,9 +552,11 @@ paths:
       summary: Get the headers of the same response
       parameters:
         - $ref: '#/components/parameters/Owners'
+        - $ref: '#/components/parameters/IfRingChanged'
         - $ref: '#/components/parameters/Deadline'
       responses:
         '200': {$ref: '#/components/responses/Head'}
+        '304': {$ref: '#/components/responses/RingNotModified'}
         '400': {$ref: '#/components/responses/ProblemHead'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -882,6 +886,11 @@ components:
         If the key has one of these ETags, a read gets `304` and a write `412`. `*` matches any value. A write cannot
         have both this header and `If-Match`.
       schema: {type: string, minLength: 1}
+    IfRingChanged:
+      name: If-None-Match
+      in: header
+      description: If the ring still has one of these ETags, the request gets `304`.
+      schema: {type: string, minLength: 1}
     Prefer:
       name: Prefer
       in: header
@@ -947,6 +956,12 @@ components:
       required: true
       schema: {type: string}
       example: '"6f1c8a3e2d100b5a"'
+    ETagOfRing:
+      description: The weak tag identifies the members and owners, but not the health of the members.
+      schema: {type: string}
+    StatorSlow:
+      description: The node finds the members with these addresses slow. Commas separate them.
+      schema: {type: string}
     ETagOfKey:
       description: The response has the `ETag` if it is about one key.
       schema: {type: string}
@@ -1132,12 +1147,21 @@ components:
     Ring:
       description: The body is the ring as this node sees it.
       headers:
+        ETag: {$ref: '#/components/headers/ETagOfRing'}
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Ring'}
+    RingNotModified:
+      description: The ring still has an ETag of `If-None-Match`.
+      headers:
+        ETag: {$ref: '#/components/headers/ETagOfRing'}
+        Stator-Slow: {$ref: '#/components/headers/StatorSlow'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
     Location:
       description: The body names the nodes that hold the key.
       headers:

@@ -19,7 +19,8 @@ import java.util.Set;
  *   <li>The result for a key has a context. That of a write has the status 204, or says which nodes hold the write.
  *   <li>The answer to a batch has results.
  *   <li>A page of a list has the type of JSON Lines, and whole lines of keys.
- *   <li>The store, the ring and the place of a key are JSON objects with their fields.
+ *   <li>The store, the ring and the place of a key are JSON objects with their fields. An unchanged ring has
+ *       an ETag.
  * </ul>
  */
 final class NodeAnswers {
@@ -59,7 +60,7 @@ final class NodeAnswers {
         return switch (resource) {
             case "/v1/keys" -> pageFlaw(answer, hasParameter(path, "values=true"), hasParameter(path, "valuesSince="));
             case "/v1/store" -> objectFlaw(answer, "name", "clusterId", "settings");
-            case "/v1/ring" -> objectFlaw(answer, "members");
+            case "/v1/ring" -> answer.status() == 304 ? unless(answer.has("etag")) : objectFlaw(answer, "members");
             default -> unless(hasHeaderOfANode(answer));
         };
     }

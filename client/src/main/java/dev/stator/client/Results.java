@@ -141,18 +141,6 @@ final class Results {
                 : new StatorClient.Page(answer);
     }
 
-    /** Returns the ring, or empty if the answer is none. Without a ring, keys go to any node, which serves them too. */
-    static Optional<RingView> ringIn(Verdict verdict) {
-        if (!(verdict instanceof Verdict.Take take) || take.answer().status() != 200) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(RingView.parse(take.answer().text()));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
     private static Verdict.Take taken(Verdict verdict) {
         if (verdict instanceof Verdict.Take take) {
             return take;

@@ -27,6 +27,10 @@ record RingView(long epoch, List<Address> members, Set<Address> slow, List<List<
         }
     }
 
+    RingView withSlow(Set<Address> now) {
+        return new RingView(epoch, members, now, owners);
+    }
+
     List<Address> ownersOf(Key key) {
         return owners.get(key.partition(owners.size()));
     }

@@ -68,6 +68,7 @@ public final class StatorClient implements AutoCloseable {
     private final BatchingClient batching;
     private final String writeIdPrefix;
     private final AtomicLong writes = new AtomicLong();
+    private final RingFetch ringFetch = new RingFetch();
     private final CompletableFuture<Boolean> ringKnown = new CompletableFuture<>();
     private final CallbackThreads callbackThreads;
     private final Executor callbacks;
@@ -465,8 +466,8 @@ public final class StatorClient implements AutoCloseable {
     }
 
     private void refreshRing() {
-        begin(Query.get("/v1/ring?owners=true"), calls.oneRound(budget, false), verdict -> {
-            boolean isKnown = Results.ringIn(verdict).map(this::adopted).orElse(false);
+        begin(ringFetch.query(), calls.oneRound(budget, false), verdict -> {
+            boolean isKnown = ringFetch.ringIn(verdict).map(this::adopted).orElse(false);
             if (!ringKnown.isDone()) {
                 callbacks.execute(() -> ringKnown.complete(isKnown));
             }

@@ -1,5 +1,6 @@
 package dev.stator.node.http;
 
+import dev.stator.node.http.key.Preconditions;
 import dev.stator.node.http.message.Answer;
 import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Json;
@@ -14,6 +15,8 @@ import dev.stator.ring.Member;
 import dev.stator.ring.PreferenceList;
 import dev.stator.ring.RingState;
 import dev.stator.ring.plan.Shares;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,10 +25,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** {@code /v1/ring}, {@code /v1/ring/locate/{key}} and {@code /v1/store} (docs/API.md). Any thread. */
 public final class RingResource {
     private static final int FALLBACKS_SHOWN = 5;
+    private static final String SLOW = "stator-slow";
 
     private final Supplier<Optional<ClusterView>> view;
     private final StoreDescription store;
@@ -39,8 +44,33 @@ public final class RingResource {
         return new Answer(200).header("content-type", Headers.JSON).body(Json.bytes(store.asMap()));
     }
 
-    Answer ring(boolean withOwners) throws Refused {
+    /**
+     * The ETag is weak: it covers the ring, and not what this node sees of the members, which changes all the time in a
+     * large store. So caches must not store the answer, and a 304 names the slow members, which clients route by.
+     */
+    Answer ring(boolean withOwners, HttpHeaders headers) throws Refused {
         ClusterView now = currentView();
+        String tag = now.ring().hash().toString();
+        Answer answer = new Answer(304);
+        String slow = slowAddresses(now);
+        if (Preconditions.isNotModified(headers, tag) && answer.hasRoomFor(SLOW, slow + tag)) {
+            answer.header(SLOW, slow);
+        } else {
+            answer = new Answer(200).header("content-type", Headers.JSON).body(Json.bytes(ring(now, withOwners)));
+        }
+        return answer.header(HttpHeaderNames.ETAG, "W/\"" + tag + "\"")
+                .header(HttpHeaderNames.CACHE_CONTROL, "no-cache, no-store");
+    }
+
+    private static String slowAddresses(ClusterView view) {
+        boolean slowMarksCount = view.slowMarksCount(view.ring().members().keySet());
+        return view.ring().members().values().stream()
+                .filter(member -> slowMarksCount && view.isSlow(member.id()))
+                .map(member -> address(member.endpoint()))
+                .collect(Collectors.joining(","));
+    }
+
+    private Map<String, Object> ring(ClusterView now, boolean withOwners) {
         RingState ring = now.ring();
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("epoch", ring.epoch().number());
@@ -54,7 +84,7 @@ public final class RingResource {
         if (withOwners) {
             body.put("owners", owners(ring));
         }
-        return new Answer(200).header("content-type", Headers.JSON).body(Json.bytes(body));
+        return body;
     }
 
     /** The ring's members with their shares, also for the admin port. */

@@ -89,6 +89,9 @@ final class Router implements Resources {
             list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
         } else if (target instanceof Target.OfBatch) {
             batches.post(request, timeoutMillis(headers, request.waitedMillis()), client(request, deadline), then);
+        } else if (target instanceof Target.OfRing ofRing) {
+            Preconditions.requireNoMatch(headers);
+            then.accept(ring.ring(ofRing.withOwners(), headers));
         } else {
             Preconditions.requireNone(headers);
             then.accept(read(target));
@@ -100,9 +103,7 @@ final class Router implements Resources {
     }
 
     private Answer read(Target target) throws Refused {
-        if (target instanceof Target.OfRing ofRing) {
-            return ring.ring(ofRing.withOwners());
-        } else if (target instanceof Target.OfLocation location) {
+        if (target instanceof Target.OfLocation location) {
             return ring.locate(location.key());
         } else if (target instanceof Target.OfStore) {
             return ring.store();

@@ -199,7 +199,7 @@ class ReadTableTest extends BothVersions {
         assertThat(header(get("If-None-Match", "*"), "cache-control")).as("304").isEqualTo("no-cache");
         servers.gateway().reads(siblings("milk", "beer"));
         assertThat(header(get(), "cache-control")).as("300").isEqualTo("no-cache");
-        for (String path : List.of("/v1/ring", "/v1/store", "/v1/ring/locate/a")) {
+        for (String path : List.of("/v1/store", "/v1/ring/locate/a")) {
             assertThat(header(send(servers.request(path)), "cache-control"))
                     .as(path)
                     .isEqualTo("no-cache");
@@ -242,8 +242,25 @@ class ReadTableTest extends BothVersions {
         }
     }
 
+    @Test
+    void unchangedRingIsNotSentAgainAndNoCacheStoresIt() throws Exception {
+        String path = "/v1/ring?owners=true";
+        HttpResponse<String> first = send(servers.request(path));
+
+        HttpResponse<String> again = send(servers.request(path).header("If-None-Match", header(first, "etag")));
+
+        assertThat(header(first, "etag")).isEqualTo("W/\"" + TestServers.ring().hash() + "\"");
+        assertThat(header(first, "cache-control")).isEqualTo("no-cache, no-store");
+        assertThat(again.statusCode()).isEqualTo(304);
+        assertThat(again.headers().firstValue("stator-slow")).contains("");
+        assertThat(send(servers.request(path).header("If-None-Match", "W/\"older\""))
+                        .body())
+                .isEqualTo(first.body());
+        assertProblem(send(servers.request(path).header("If-Match", "*")), 400);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"/v1/keys", "/v1/ring", "/v1/store", "/v1/ring/locate/cart"})
+    @ValueSource(strings = {"/v1/keys", "/v1/store", "/v1/ring/locate/cart"})
     void entityTagOfWhatHasNoneIsRefused(String path) throws Exception {
         assertProblem(send(servers.request(path).header("If-None-Match", "*")), 400);
     }

@@ -30,10 +30,16 @@ public final class Preconditions {
 
     /** Refuses ETags, for resources without one. */
     public static void requireNone(HttpHeaders headers) throws Refused {
-        for (CharSequence name : List.of(HttpHeaderNames.IF_MATCH, HttpHeaderNames.IF_NONE_MATCH)) {
-            if (headers.contains(name)) {
-                throw Refused.badRequest(name + ": only keys have ETags");
-            }
+        requireNoMatch(headers);
+        if (headers.contains(HttpHeaderNames.IF_NONE_MATCH)) {
+            throw Refused.badRequest("if-none-match: only keys and the ring have ETags");
+        }
+    }
+
+    /** Refuses {@code If-Match}, which no weak ETag fulfils. */
+    public static void requireNoMatch(HttpHeaders headers) throws Refused {
+        if (headers.contains(HttpHeaderNames.IF_MATCH)) {
+            throw Refused.badRequest("if-match: only keys have strong ETags");
         }
     }
 
@@ -70,7 +76,7 @@ public final class Preconditions {
     }
 
     /** Whether a get has an {@code If-None-Match} that contains this tag. */
-    static boolean isNotModified(HttpHeaders headers, String entityTag) throws Refused {
+    public static boolean isNotModified(HttpHeaders headers, String entityTag) throws Refused {
         List<String> values = headers.getAll(HttpHeaderNames.IF_NONE_MATCH);
         return !values.isEmpty() && contains(entityTags("If-None-Match", values, true), entityTag);
     }
