@@ -84,7 +84,7 @@ public final class PlacementPlanner {
             }
             firsts[nodes[0]]++;
             zoneViolations += spread.isKeptBy(nodes, cluster) ? 0 : 1;
-            nodeViolations += Arrays.stream(nodes).distinct().count() == nodes.length ? 0 : 1;
+            nodeViolations += ZoneLimits.areApart(nodes, node -> node) ? 0 : 1;
             table.add(List.of(owners));
         }
         double[] firstTargets = FirstOwners.targets(draft);

@@ -1,6 +1,6 @@
 package dev.stator.ring.plan;
 
-import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Computes how the N owners of a partition spread over the zones. Every zone holds between {@link #atLeast} and {@link
@@ -64,7 +64,7 @@ final class ZoneLimits {
 
     /** Returns whether the owners of one partition are on different hosts and keep the limits of all zones. */
     boolean isKeptBy(int[] owners, Cluster cluster) {
-        if (Arrays.stream(owners).map(cluster::hostOf).distinct().count() < owners.length) {
+        if (!areApart(owners, cluster::hostOf)) {
             return false;
         }
         for (int zone = 0; zone < atMost.length && !distinct; zone++) {
@@ -76,6 +76,18 @@ final class ZoneLimits {
             int zone = cluster.zoneOf(owner);
             if (count(owners, cluster, zone) > atMost[zone]) {
                 return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether no two owners are in the same place. */
+    static boolean areApart(int[] owners, IntUnaryOperator placeOf) {
+        for (int i = 0; i < owners.length; i++) {
+            for (int j = 0; j < i; j++) {
+                if (placeOf.applyAsInt(owners[i]) == placeOf.applyAsInt(owners[j])) {
+                    return false;
+                }
             }
         }
         return true;
