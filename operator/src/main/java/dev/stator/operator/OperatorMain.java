@@ -1,14 +1,20 @@
 package dev.stator.operator;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.operator.admin.PodNodes;
 import dev.stator.operator.dependent.Installation;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.Platform;
 import dev.stator.operator.reconcile.StoreReconciler;
 import dev.stator.operator.reconcile.UpgradeTurns;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
@@ -91,6 +97,7 @@ public final class OperatorMain {
         }
         DefaultExports.register(CollectorRegistry.defaultRegistry);
         KubernetesClient client = new KubernetesClientBuilder()
+                .withKubernetesSerialization(serialization())
                 .withConfig(new ConfigBuilder()
                         .withRequestRetryBackoffLimit(REQUEST_RETRIES)
                         .build())
@@ -110,6 +117,22 @@ public final class OperatorMain {
                         () -> leadership.ifPresentOrElse(held -> held.end(operator), operator::stop), "end"));
         start(operator, System::exit);
     }
+
+    /**
+     * Reads objects without their managed fields, which take more memory than the rest of a pod. The API server keeps
+     * those of an object that is written without them.
+     */
+    static KubernetesSerialization serialization() {
+        JsonFactory json = JsonFactory.builder()
+                .recyclerPool(
+                        JsonRecyclerPools.nonRecyclingPool()) // else each thread keeps a buffer as large as a ring
+                .build();
+        return new KubernetesSerialization(
+                new ObjectMapper(json).addMixIn(ObjectMeta.class, WithoutManagedFields.class), true);
+    }
+
+    @JsonIgnoreProperties("managedFields")
+    private interface WithoutManagedFields {}
 
     /** Starts the operator. If that fails it exits, since other threads would keep the process alive and healthy. */
     static void start(Operator operator, IntConsumer exit) {

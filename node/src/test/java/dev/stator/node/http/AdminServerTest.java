@@ -20,6 +20,7 @@ import dev.stator.node.message.RingVersion;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
+import dev.stator.node.view.Standing;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import io.netty.channel.EventLoopGroup;
@@ -153,6 +154,25 @@ class AdminServerTest {
         assertThat(json.get("transfers").isArray()).isTrue();
         assertThat(json.at("/disk/totalBytes").asLong())
                 .isGreaterThan(json.at("/disk/freeBytes").asLong());
+    }
+
+    @Test
+    void briefStatusNamesOnlyTheUnreachableMembers() throws Exception {
+        DiskId other = TestServers.ring().members().keySet().stream()
+                .filter(disk -> !disk.equals(TestServers.SELF))
+                .findFirst()
+                .orElseThrow();
+        status = status(
+                List.of(),
+                Optional.of(ClusterView.of(TestServers.SELF, TestServers.ring()).with(other, Standing.GONE)));
+
+        JsonNode json = new ObjectMapper().readTree(get("/status?brief=true").body());
+
+        assertThat(json.has("members")).isFalse();
+        assertThat(json.get("unreachable")).map(JsonNode::asText).containsExactly(other.toString());
+        assertThat(json.get("hintedBytes").asInt()).isEqualTo(4096);
+        assertThat(json.get("epoch").asLong()).isEqualTo(7);
+        assertThat(json.at("/disk/state").asText()).isEqualTo("ok");
     }
 
     @Test

@@ -30,7 +30,16 @@ public final class NodeAdmin {
 
     /** Returns the status that the node reports about itself. */
     public static Optional<JsonNode> status(String adminUrl) {
-        Optional<String> page = get(adminUrl + "/status");
+        return json(adminUrl + "/status");
+    }
+
+    /** Returns the status without the list of all members. Nodes of older releases return the whole one. */
+    static Optional<JsonNode> briefStatus(String adminUrl) {
+        return json(adminUrl + "/status?brief=true");
+    }
+
+    private static Optional<JsonNode> json(String url) {
+        Optional<String> page = get(url);
         try {
             return page.isEmpty() ? Optional.empty() : Optional.of(JSON.readTree(page.get()));
         } catch (JsonProcessingException e) {
@@ -65,7 +74,7 @@ public final class NodeAdmin {
     public static OptionalLong hintedBytes(JsonNode status) {
         JsonNode hints = status.path("hints");
         if (!hints.isObject()) {
-            return OptionalLong.empty();
+            return count(status.path("hintedBytes"));
         }
         long bytes = 0;
         for (JsonNode target : hints) {
@@ -107,12 +116,13 @@ public final class NodeAdmin {
     /** Returns the members of the ring that the node cannot reach, by its report. */
     static Set<DiskId> unreachable(JsonNode status) {
         Set<DiskId> unreachable = new HashSet<>();
+        status.path("unreachable").forEach(disk -> unreachable.add(DiskId.parse(disk.asText())));
         for (JsonNode member : status.path("members")) {
             if (!member.path("reachable").asBoolean(true)) {
                 unreachable.add(DiskId.parse(member.path("storeId").asText()));
             }
         }
-        return unreachable;
+        return Set.copyOf(unreachable);
     }
 
     /** Returns the progress of the node with changes of the ring, by its report; empty if a part of that is missing. */

@@ -74,7 +74,11 @@ public final class RingPublisher {
 
     /** Blocks until the node has the ring on disk. Succeeds at once if the node already has it. */
     public void publish(RingState ring, Node node) throws AdminException {
-        put(node, RING, RingStateCodec.encode(ring), "publish the ring to " + node.name());
+        publish(RingStateCodec.encode(ring), node);
+    }
+
+    void publish(byte[] encodedRing, Node node) throws AdminException {
+        put(node, RING, encodedRing, "publish the ring to " + node.name());
     }
 
     /** Returns the ring that the node holds; empty if it has none. */

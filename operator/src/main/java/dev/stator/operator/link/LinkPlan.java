@@ -2,6 +2,7 @@ package dev.stator.operator.link;
 
 import dev.stator.operator.api.Links;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.StoreEvent;
@@ -88,7 +89,11 @@ public final class LinkPlan {
     }
 
     LinkReport report(String name, String clusterId) {
-        return LinkReport.ofStore(name, clusterId, reports);
+        return LinkReport.ofStore(
+                name,
+                clusterId,
+                reports,
+                seen.knownRing().map(Members::names).orElse(seen.pods().keySet()));
     }
 
     boolean isPausedOnAllNodes(String clusterId) {

@@ -5,7 +5,6 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
-import dev.stator.operator.plan.UnaffectedNodes;
 import dev.stator.operator.plan.model.Budget;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
@@ -17,7 +16,6 @@ import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -25,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +49,7 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
         SortedMap<String, NodePod> seen = new TreeMap<>();
         List<Nodes.Address> addresses = new ArrayList<>();
         pods.forEach(pod -> address(pod).ifPresent(addresses::add));
-        SortedMap<String, NodeReport> reports = reports(clusterId, recorded, pods, addresses);
+        SortedMap<String, NodeReport> reports = nodes.reports(addresses);
         HostObserver hosts = new HostObserver(api.hosts(), volumes);
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
@@ -74,31 +71,6 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
                 recorded.map(ring -> heard.silent(ring, diskIds(reports), now)).orElse(Set.of()),
                 budget,
                 hosts.hosts(store, recorded, zones));
-    }
-
-    /** Asks all nodes but the {@link UnaffectedNodes}. A node is asked again when its pod or the resource changes. */
-    private SortedMap<String, NodeReport> reports(
-            String clusterId, Optional<RingState> recorded, List<Pod> pods, List<Nodes.Address> addresses) {
-        String wish = store.getMetadata().getGeneration() + " "
-                + Objects.hashCode(store.getMetadata().getAnnotations());
-        Map<String, String> versions = new HashMap<>();
-        Set<String> ready = new HashSet<>();
-        for (Pod pod : pods) {
-            ObjectMeta metadata = pod.getMetadata();
-            versions.put(metadata.getName(), metadata.getUid() + " " + metadata.getResourceVersion() + " " + wish);
-            if (isReady(pod) && metadata.getDeletionTimestamp() == null) {
-                ready.add(metadata.getName());
-            }
-        }
-        Map<String, NodeReport> recent = heard.recent(clusterId, versions, now);
-        Set<String> notAsked =
-                recorded.map(ring -> UnaffectedNodes.of(ring, ready, recent)).orElse(Set.of());
-        SortedMap<String, NodeReport> reports = new TreeMap<>(nodes.reports(addresses.stream()
-                .filter(node -> !notAsked.contains(node.name()))
-                .toList()));
-        heard.answered(clusterId, reports, notAsked, versions, now);
-        notAsked.forEach(node -> reports.put(node, recent.get(node)));
-        return reports;
     }
 
     private static boolean isReady(Pod pod) {

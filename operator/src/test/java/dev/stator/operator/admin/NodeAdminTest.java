@@ -8,6 +8,7 @@ import dev.stator.ring.link.LinkReport.State;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,7 +64,7 @@ class NodeAdminTest {
         Map<String, List<LinkReport>> nodes =
                 Map.of("a", List.of(read(RELEASED)), "b", List.of(read(RELEASED.replace(":7", ":'9'"))));
 
-        LinkReport store = LinkReport.ofStore("us", "one", nodes);
+        LinkReport store = LinkReport.ofStore("us", "one", nodes, Set.of());
 
         assertThat(store.state()).isEqualTo(State.CatchingUp);
         assertThat(store.message()).contains("'sweep' must be a whole number");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.RingEpoch;
@@ -13,8 +14,11 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +44,53 @@ class PodNodesTest {
         assertThat(report.hintedBytes()).hasValue(5);
         assertThat(report.treePairsDue()).hasValue(4);
         assertThat(report.unreachable()).hasToString("[00000000000000070000000000000002]");
+    }
+
+    @Test
+    void briefReportSaysTheSameAsTheWholeOne() {
+        String brief = """
+                {"storeId": "00000000000000070000000000000001", "clusterId": "uid", "epoch": 3, "ringHash": "abc",
+                 "version": "1", "unreachable": ["00000000000000070000000000000002"], "hintedBytes": 5,
+                 "treePairsDue": 4}""";
+
+        assertThat(report(brief)).isPresent().isEqualTo(report(FULL));
+    }
+
+    /** The server answers once it has more questions than a fixed number of threads would ask. */
+    @Test
+    @Timeout(60)
+    void nodesThatDoNotAnswerDoNotKeepOthersFromBeingAsked() throws IOException {
+        int count = 40;
+        Queue<HttpExchange> pending = new ConcurrentLinkedQueue<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), count);
+        server.createContext("/status", exchange -> {
+            pending.add(exchange);
+            if (pending.size() == count) {
+                for (HttpExchange each = pending.poll(); each != null; each = pending.poll()) {
+                    try (HttpExchange answered = each) {
+                        answered.sendResponseHeaders(200, 0);
+                        answered.getResponseBody().write(FULL.getBytes(StandardCharsets.UTF_8));
+                    } catch (IOException e) {
+                        // the question has timed out
+                    }
+                }
+            }
+        });
+        server.start();
+        List<Nodes.Address> all = IntStream.range(0, count)
+                .mapToObj(i -> new Nodes.Address("node-" + i, "127.0.0.1"))
+                .toList();
+        try (PodNodes nodes = new PodNodes(server.getAddress().getPort(), 1)) {
+            SortedMap<String, NodeReport> reports;
+            do { // a slow machine can miss the time limit of a request
+                pending.clear();
+                reports = nodes.reports(all);
+            } while (reports.size() < count && !Thread.currentThread().isInterrupted());
+
+            assertThat(reports).hasSize(count);
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -39,7 +39,6 @@ public final class FakeNodes implements Nodes {
     private final Set<DiskId> withNeededHints = new HashSet<>();
     private final List<String> accepted = new ArrayList<>();
     private long hints;
-    private int lastAsked;
     private Function<String, Optional<List<LinkReport>>> links = node -> Optional.of(List.of());
     private Optional<Runnable> onceAsked = Optional.empty();
     private Optional<Runnable> onceAnswered = Optional.empty();
@@ -230,11 +229,6 @@ public final class FakeNodes implements Nodes {
         onceTold = Optional.of(happening);
     }
 
-    /** Returns how many nodes the last pass has asked for their reports. */
-    public int lastAsked() {
-        return lastAsked;
-    }
-
     public void answersAgain() {
         silent.clear();
         broken.clear();
@@ -261,7 +255,6 @@ public final class FakeNodes implements Nodes {
 
     @Override
     public SortedMap<String, NodeReport> reports(List<Address> nodes) {
-        lastAsked = nodes.size();
         Optional<Runnable> happening = onceAsked;
         onceAsked = Optional.empty();
         happening.ifPresent(Runnable::run);

@@ -128,16 +128,10 @@ class RestartTest {
         operator.reconcile(cluster.store());
         assertThat(pods()).hasSize(18);
         assertThat(budget().getMaxUnavailable().getIntVal()).isZero();
-        assertThat(cluster.nodes().lastAsked())
-                .as("nodes asked while pods are away")
-                .isZero();
 
         cluster.settle();
         operator.reconcile(cluster.store());
         assertThat(cluster.status().operation().progress()).isEqualTo("3 of 20 pods");
-        assertThat(cluster.nodes().lastAsked())
-                .as("nodes asked before more pods go")
-                .isEqualTo(20);
     }
 
     @ParameterizedTest

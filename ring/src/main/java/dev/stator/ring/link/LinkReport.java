@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param sweep the highest sweep number that the linked store has told
  * @param isRestored whether the linked store was seen with an older sweep number, as after a restore from a backup
  * @param reliesOn the nodes whose writes this report leaves to their own reports
+ * @param reliesOnAllBut in a brief report, the members on which it does not rely; it relies on all others
  */
 public record LinkReport(
         String name,
@@ -24,8 +28,23 @@ public record LinkReport(
         String message,
         long sweep,
         boolean isRestored,
-        List<String> reliesOn) {
+        List<String> reliesOn,
+        Optional<Set<String>> reliesOnAllBut) {
     public static final String STATUS_FIELD = "links";
+
+    private static final String ALL_BUT = "reliesOnAllBut";
+
+    public LinkReport(
+            String name,
+            String clusterId,
+            State state,
+            long lagSeconds,
+            String message,
+            long sweep,
+            boolean isRestored,
+            List<String> reliesOn) {
+        this(name, clusterId, state, lagSeconds, message, sweep, isRestored, reliesOn, Optional.empty());
+    }
 
     /** The states of a link, from the best to the worst, under the names that users see. */
     public enum State {
@@ -55,7 +74,12 @@ public record LinkReport(
                 fields.flag("restored"),
                 fields.has("reliesOn") // older releases omit it
                         ? fields.list("reliesOn").stream().map(String::valueOf).toList()
-                        : List.of());
+                        : List.of(),
+                fields.has(ALL_BUT)
+                        ? Optional.of(fields.list(ALL_BUT).stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.toSet()))
+                        : Optional.empty());
         return fields.problem().map(report::incomplete).orElse(report);
     }
 
@@ -73,20 +97,36 @@ public record LinkReport(
         return fields;
     }
 
+    /** Does the same, but names the few members on which the report does not rely. */
+    public Map<String, Object> toBriefMap(List<String> members) {
+        Set<String> others = new TreeSet<>(members);
+        reliesOn.forEach(others::remove);
+        Map<String, Object> fields = toMap();
+        fields.remove("reliesOn");
+        fields.put(ALL_BUT, List.copyOf(others));
+        return fields;
+    }
+
     /**
      * Sums up a link of a store: the worst state and the longest lag of its nodes. It is not in step while a node
      * is silent that another one relies on.
      *
      * @param nodes the links of each node that answers, by its name
+     * @param members the names of the ring's members, which only brief reports need
      */
-    public static LinkReport ofStore(String name, String clusterId, Map<String, List<LinkReport>> nodes) {
+    public static LinkReport ofStore(
+            String name, String clusterId, Map<String, List<LinkReport>> nodes, Set<String> members) {
+        List<String> silent = members.stream()
+                .filter(node -> !nodes.containsKey(node))
+                .sorted()
+                .toList();
         LinkReport unread = without(name, clusterId, State.CatchingUp, "not all nodes have read the link yet");
         return nodes.values().stream()
                 .map(links -> links.stream()
                         .filter(link -> link.clusterId.equals(clusterId))
                         .findFirst()
                         .orElse(unread)
-                        .given(nodes.keySet()))
+                        .given(nodes.keySet(), silent))
                 .reduce(LinkReport::and)
                 .orElse(without(name, clusterId, State.Unreachable, "no node of this store reports"));
     }
@@ -101,7 +141,7 @@ public record LinkReport(
     private LinkReport incomplete(String problem) {
         State known = state == State.InStep ? State.CatchingUp : state;
         String why = (message.isEmpty() ? "" : message + "; ") + "a node's report is incomplete: " + problem;
-        return new LinkReport(name, clusterId, known, lagSeconds, why, sweep, isRestored, reliesOn);
+        return new LinkReport(name, clusterId, known, lagSeconds, why, sweep, isRestored, reliesOn, reliesOnAllBut);
     }
 
     /** Stands in for a missing report. */
@@ -109,9 +149,10 @@ public record LinkReport(
         return new LinkReport(name, clusterId, state, 0, message, 0, false, List.of());
     }
 
-    private LinkReport given(Set<String> reporting) {
-        return reliesOn.stream()
-                .filter(node -> !reporting.contains(node))
+    private LinkReport given(Set<String> reporting, List<String> silent) {
+        return reliesOnAllBut
+                .map(others -> silent.stream().filter(node -> !others.contains(node)))
+                .orElseGet(() -> reliesOn.stream().filter(node -> !reporting.contains(node)))
                 .findFirst()
                 .map(node -> and(without(
                         name, clusterId, State.CatchingUp, node + " does not report, and may hold unsent writes")))

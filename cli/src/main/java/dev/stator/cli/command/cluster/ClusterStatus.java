@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The state of a local cluster, read from the {@code /status} of its nodes.
@@ -44,8 +45,8 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
         Map<String, LinkReport> links = new LinkedHashMap<>();
         nodes.values().stream()
                 .flatMap(List::stream)
-                .forEach(link ->
-                        links.computeIfAbsent(link.clusterId(), id -> LinkReport.ofStore(link.name(), id, nodes)));
+                .forEach(link -> links.computeIfAbsent(
+                        link.clusterId(), id -> LinkReport.ofStore(link.name(), id, nodes, Set.of())));
         return List.copyOf(links.values());
     }
 

@@ -23,7 +23,7 @@ class AdminPagesTest {
         LinkedStore store = new LinkedStore("us", "one", false, 7, true);
         LinkSeen link = new LinkSeen(store, state, 3_500, 0, 0, "why", List.of("a"));
 
-        byte[] json = Json.bytes(AdminPages.report(link, 16).toMap());
+        byte[] json = Json.bytes(StatusPage.report(link, 16).toMap());
 
         assertThat(new String(json, StandardCharsets.UTF_8).replace('"', '\''))
                 .isEqualTo("{'name':'us','clusterId':'one','state':'" + name

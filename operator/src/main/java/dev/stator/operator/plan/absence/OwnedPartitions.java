@@ -7,72 +7,92 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * The partitions that each node owns or joins in any of some rings, by the node's name. A lost disk counts for the node
- * that had it.
+ * Tells which nodes own or join the same partition in any of some rings, by the nodes' names. A lost disk counts for the
+ * node that had it. The answers take the same time for any number of partitions.
  */
 public final class OwnedPartitions {
-    private static final BitSet NONE = new BitSet();
+    private final Map<String, Integer> numbers = new HashMap<>(); // of the nodes that own a partition
+    private final List<BitSet> neighbours = new ArrayList<>(); // by number; a node is its own neighbour
+    private final BitSet twice = new BitSet();
 
-    private final Map<String, BitSet> partitions = new HashMap<>();
-    private final Set<String> twice = new HashSet<>();
-
+    /** @param rings with the same number of partitions */
     public OwnedPartitions(List<RingState> rings) {
-        for (RingState ring : rings) {
-            for (int partition = 0; partition < ring.partitions(); partition++) {
+        IdentityHashMap<RingState, Map<DiskId, Integer>> known = new IdentityHashMap<>();
+        for (int partition = 0; !rings.isEmpty() && partition < rings.get(0).partitions(); partition++) {
+            List<Integer> nodes = new ArrayList<>();
+            for (RingState ring : rings) {
+                Map<DiskId, Integer> disks = known.computeIfAbsent(ring, first -> new HashMap<>());
                 Placement placement = ring.placement(partition);
-                add(ring, partition, placement.owners());
+                add(ring, placement.owners(), disks, nodes);
                 if (placement.move().isPresent()) {
-                    add(ring, partition, placement.newOwners());
+                    add(ring, placement.newOwners(), disks, nodes);
                 }
+            }
+            for (int node : nodes) {
+                nodes.forEach(neighbours.get(node)::set);
             }
         }
     }
 
-    private void add(RingState ring, int partition, List<DiskId> owners) {
-        Set<String> names = new HashSet<>();
+    /** Adds the numbers of the owners' nodes to {@code nodes}. */
+    private void add(RingState ring, List<DiskId> owners, Map<DiskId, Integer> disks, List<Integer> nodes) {
+        int first = nodes.size();
         for (DiskId owner : owners) {
-            String name = ring.member(owner).orElseThrow().name();
-            partitions.computeIfAbsent(name, first -> new BitSet()).set(partition);
-            if (!names.add(name)) {
-                twice.add(name);
+            Integer node = disks.computeIfAbsent(
+                    owner, disk -> number(ring.member(disk).orElseThrow().name()));
+            if (nodes.lastIndexOf(node) >= first) {
+                twice.set(node);
             }
+            nodes.add(node);
         }
+    }
+
+    private int number(String node) {
+        return numbers.computeIfAbsent(node, first -> {
+            neighbours.add(new BitSet());
+            return neighbours.size() - 1;
+        });
     }
 
     boolean isOwner(String node) {
-        return partitions.containsKey(node);
+        return numbers.containsKey(node);
     }
 
     /** Returns whether the node owns a partition beside the disk that it has lost. */
     boolean isOwnerTwice(String node) {
-        return twice.contains(node);
+        return isIn(twice, node);
     }
 
     boolean share(String one, String other) {
-        return of(one).intersects(of(other));
+        return isIn(neighboursOf(one), other);
     }
 
     /** Returns the first candidates that share no partition with an absent node, nor with each other. */
     public List<String> apart(Collection<String> absent, List<String> candidates, int nodesMax) {
-        BitSet lacking = new BitSet();
-        absent.forEach(node -> lacking.or(of(node)));
+        BitSet needed = new BitSet();
+        absent.forEach(node -> needed.or(neighboursOf(node)));
         List<String> chosen = new ArrayList<>();
         for (String node : candidates) {
-            if (chosen.size() < nodesMax && !of(node).intersects(lacking)) {
+            if (chosen.size() < nodesMax && !isIn(needed, node)) {
                 chosen.add(node);
-                lacking.or(of(node));
+                needed.or(neighboursOf(node));
             }
         }
         return chosen;
     }
 
-    private BitSet of(String node) {
-        return partitions.getOrDefault(node, NONE);
+    private boolean isIn(BitSet nodes, String node) {
+        Integer number = numbers.get(node);
+        return number != null && nodes.get(number);
+    }
+
+    private BitSet neighboursOf(String node) {
+        Integer number = numbers.get(node);
+        return number == null ? new BitSet() : neighbours.get(number);
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param heldRing the newest ring that nodes hold, if it is not {@code ring} nor older, and could be read
  * @param pools StatefulSets by pool
  * @param pods by name
- * @param reports of the nodes that answered, by name; those of {@code UnaffectedNodes} may be some seconds old
+ * @param reports of the nodes that answered, by name
  * @param zones the failure domains in which nodes are now, by their names; each is a {@link dev.stator.ring.Location}
  * @param growable whether volumes of a storage class may grow, by its name
  * @param silent members of the ring whose nodes have not answered for a while

@@ -161,14 +161,20 @@ public final class RingHealth {
 
     /** Returns the number of partitions that have two owners in one place. Lost disks are in none. */
     public long partitionsSharing(Function<Member, Optional<String>> placeOf) {
-        return ring.placements().stream()
-                .filter(placement -> {
-                    Set<String> places = new HashSet<>();
-                    return placement.owners().stream()
-                            .filter(diskId -> !ring.removed().contains(diskId))
-                            .flatMap(diskId -> ring.member(diskId).flatMap(placeOf).stream())
-                            .anyMatch(place -> !places.add(place));
-                })
-                .count();
+        Map<DiskId, String> places = new HashMap<>();
+        Members.present(ring)
+                .forEach(member -> placeOf.apply(member).ifPresent(place -> places.put(member.id(), place)));
+        Set<String> taken = new HashSet<>();
+        long sharing = 0;
+        for (Placement placement : ring.placements()) {
+            taken.clear();
+            boolean isShared = false;
+            for (DiskId owner : placement.owners()) {
+                String place = places.get(owner);
+                isShared |= place != null && !taken.add(place);
+            }
+            sharing += isShared ? 1 : 0;
+        }
+        return sharing;
     }
 }
