@@ -2835,7 +2835,7 @@ spec:
                 description: clusterId is the UID of the resource that first created the data. Retained volumes carry it in the label stator.dev/cluster-id.
                 type: string
               conditions:
-                description: "The conditions are Ready, Progressing, Degraded, QuorumAvailable, RingStable, FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap, PartitionsSufficient, TLSServing, Paused, EvictionAllowed and SpreadOverZones. A store with links also has LinksInStep, and a store with backups has BackedUp."
+                description: "The conditions are Ready, Progressing, Degraded, QuorumAvailable, RingStable, FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap, PartitionsSufficient, TLSServing, Paused, EvictionAllowed, SpreadOverZones and SizeSupported. A store with links also has LinksInStep, and a store with backups has BackedUp."
                 items:
                   properties:
                     lastTransitionTime:
@@ -2886,7 +2886,7 @@ spec:
                   type: object
                 type: array
               members:
-                description: members lists the first 200 members of the ring.
+                description: "members lists the members of the ring. Of more than 200, it lists the impaired ones and then the first others."
                 items:
                   properties:
                     actualShare:

@@ -53,7 +53,8 @@ public record KeyValueStoreStatus(
         @JsonPropertyDescription("pools lists the current state of each pool.")
         List<Pool> pools,
 
-        @JsonPropertyDescription("members lists the first 200 members of the ring.")
+        @JsonPropertyDescription("members lists the members of the ring. Of more than 200, it lists the impaired ones"
+                + " and then the first others.")
         List<Member> members,
 
         @JsonPropertyDescription("links lists the replication state towards each linked store.")
@@ -67,7 +68,8 @@ public record KeyValueStoreStatus(
 
         @JsonPropertyDescription("The conditions are Ready, Progressing, Degraded, QuorumAvailable, RingStable,"
                 + " FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap,"
-                + " PartitionsSufficient, TLSServing, Paused, EvictionAllowed and SpreadOverZones. A store with links"
+                + " PartitionsSufficient, TLSServing, Paused, EvictionAllowed, SpreadOverZones and SizeSupported."
+                + " A store with links"
                 + " also has LinksInStep, and a store with backups has BackedUp.")
         List<Condition> conditions) {
 

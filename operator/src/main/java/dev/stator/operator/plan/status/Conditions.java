@@ -5,6 +5,7 @@ import static dev.stator.operator.plan.model.ConditionValue.unknown;
 import static dev.stator.operator.plan.model.ConditionValue.yes;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.Replication;
 import dev.stator.operator.plan.LeavingVolumes;
 import dev.stator.operator.plan.RolloutDecision;
@@ -43,6 +44,11 @@ public final class Conditions {
     private static final Hold NO_RING = Hold.waiting("RingNotPublished", "no ring is published yet");
     private static final double REPLICAS_ENOUGH = 10;
     private static final int NAMED_MAX = 3;
+
+    /** The size of the store in the long test {@code k8s-scale}, before it grows by a tenth. */
+    private static final int NODES_SUPPORTED = 1_000;
+
+    private static final int REPLICAS_SUPPORTED = 3 * 131_072;
 
     /** A store that served may go on serving while the operator reads and changes none of its objects. */
     private static final ConditionValue NOT_LOOKED =
@@ -124,7 +130,8 @@ public final class Conditions {
                 all.condition("TLSServing", all.tls(certificates)),
                 all.condition("Paused", all.paused()),
                 all.condition("EvictionAllowed", all.isBlind ? NOT_LOOKED : all.evictions()),
-                all.condition("SpreadOverZones", all.isBlind ? NOT_LOOKED : all.zones()));
+                all.condition("SpreadOverZones", all.isBlind ? NOT_LOOKED : all.zones()),
+                all.condition("SizeSupported", all.size()));
     }
 
     /** Returns how far the change of the ring is, and why Kubernetes does not start nodes that it needs. */
@@ -411,6 +418,21 @@ public final class Conditions {
                     "a node should hold %.1f partitions: too few to divide load evenly; spec.partitions is immutable"
                             .formatted(fewest));
         }
+    }
+
+    private ConditionValue size() {
+        int pods = store.getSpec().nodePools().stream()
+                .mapToInt(NodePool::replicas)
+                .sum();
+        int replicas =
+                store.getSpec().partitions() * store.getSpec().replication().factor();
+        return pods <= NODES_SUPPORTED && replicas <= REPLICAS_SUPPORTED
+                ? yes("Supported", "the store is within the tested size")
+                : no(
+                        "TooLarge",
+                        ("the store has %d nodes and %d replicas of partitions, and at most %d and %d are tested: the"
+                                        + " operator may need more memory (docs/SIZING.md, Large stores)")
+                                .formatted(pods, replicas, NODES_SUPPORTED, REPLICAS_SUPPORTED));
     }
 
     private ConditionValue tls(CertificateEnds certificates) {

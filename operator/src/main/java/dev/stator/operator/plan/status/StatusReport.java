@@ -80,7 +80,12 @@ public final class StatusReport {
                 moves(seen, plan),
                 pools(store, seen, plan),
                 seen.ring()
-                        .map(ring -> members(store, ring, live.orElseThrow(), seen))
+                        .map(ring -> members(
+                                store,
+                                ring,
+                                live.orElseThrow(),
+                                seen,
+                                plan.absences().impaired()))
                         .orElse(List.of()),
                 List.of(),
                 null,
@@ -245,17 +250,22 @@ public final class StatusReport {
         return pools;
     }
 
+    /** Impaired members are the last to be left out, since a person may need their disk IDs to remove them. */
     private static List<KeyValueStoreStatus.Member> members(
-            KeyValueStore store, RingState ring, RingHealth live, Observed seen) {
+            KeyValueStore store, RingState ring, RingHealth live, Observed seen, Set<String> impaired) {
+        Comparator<Member> byName = Comparator.comparing((Member member) -> PoolSizes.poolOf(member.name()))
+                .thenComparing(member -> PoolSizes.ordinalOf(member.name()));
         Set<String> weightless = store.nodes().stream()
                 .filter(node -> node.capacityWeight() == 0)
                 .map(NodeSlot::name)
                 .collect(Collectors.toSet());
         return ring.members().values().stream()
                 .filter(member -> member.state() != Member.State.LEFT)
-                .sorted(Comparator.comparing((Member member) -> PoolSizes.poolOf(member.name()))
-                        .thenComparing(member -> PoolSizes.ordinalOf(member.name())))
+                .sorted(Comparator.comparing((Member member) -> !impaired.contains(member.name()))
+                        .thenComparing(member -> ring.removed().contains(member.id()))
+                        .thenComparing(byName))
                 .limit(MEMBERS_MAX)
+                .sorted(byName)
                 .map(member -> new KeyValueStoreStatus.Member(
                         member.name(),
                         member.id().toString(),

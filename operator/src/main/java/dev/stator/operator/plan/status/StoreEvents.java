@@ -35,6 +35,7 @@ public final class StoreEvents {
             "CapacityWeightsEffective", "False",
             "QuorumOverlap", "False",
             "PartitionsSufficient", "False",
+            "SizeSupported", "False",
             "SpreadOverZones", "False",
             "Degraded", "True");
 

@@ -269,7 +269,11 @@ class StatusReportTest {
                 "TLSServing False NoCertificate");
         assertSays(
                 report(store("nodePools: [{name: std, replicas: 30}]"), Observed.nothing(Scene.CLUSTER), null),
-                "PartitionsSufficient False TooFew");
+                "PartitionsSufficient False TooFew",
+                "SizeSupported True Supported");
+        assertSays(
+                report(store("nodePools: [{name: std, replicas: 1001}]"), Observed.nothing(Scene.CLUSTER), null),
+                "SizeSupported False TooLarge");
     }
 
     @Test
