@@ -15,8 +15,10 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -48,6 +50,9 @@ import org.slf4j.LoggerFactory;
  * begins a new pass after it.
  */
 public final class StoreApi {
+    /** A page of a list is in memory several times while it is read. */
+    public static final long LISTED_AT_A_TIME = 250;
+
     private static final Logger log = LoggerFactory.getLogger(StoreApi.class);
 
     private final KubernetesClient client;
@@ -70,6 +75,26 @@ public final class StoreApi {
 
     public Optional<PodDisruptionBudget> budget() {
         return find(DisruptionBudget.of(store, Budget.CLOSED));
+    }
+
+    /**
+     * Returns the version of a budget that its next write must find. The status of a large store's budget changes during
+     * most passes, whenever a pod starts or stops. That matters only in an open budget, where it may record an eviction.
+     */
+    public PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
+        return DisruptionBudget.read(read).budget().isOpen()
+                ? read
+                : budget().filter(now -> now.getMetadata()
+                                        .getUid()
+                                        .equals(read.getMetadata().getUid())
+                                && Objects.equals(
+                                        now.getMetadata().getGeneration(),
+                                        read.getMetadata().getGeneration())
+                                && now.getMetadata()
+                                        .getAnnotations()
+                                        .equals(read.getMetadata().getAnnotations())
+                                && DisruptionBudget.read(now).evicted().isEmpty())
+                        .orElse(read);
     }
 
     /** Returns the ConfigMap with the ring, or with the names of its parts. */
@@ -332,7 +357,20 @@ public final class StoreApi {
      * @param statefulSets UIDs of the store's StatefulSets, since pods of other owners may have the same labels
      */
     public List<Pod> pods(Set<String> statefulSets) {
-        return client.pods().inNamespace(names.namespace()).withLabels(names.selector()).list().getItems().stream()
+        List<Pod> pods = new ArrayList<>();
+        String next = null;
+        do {
+            PodList page = client.pods()
+                    .inNamespace(names.namespace())
+                    .withLabels(names.selector())
+                    .list(new ListOptionsBuilder()
+                            .withLimit(LISTED_AT_A_TIME)
+                            .withContinue(next)
+                            .build());
+            pods.addAll(page.getItems());
+            next = page.getMetadata() == null ? null : page.getMetadata().getContinue();
+        } while (next != null && !next.isEmpty());
+        return pods.stream()
                 .filter(pod -> isWithoutController(pod)
                         || controller(pod)
                                 .filter(owner -> statefulSets.contains(owner.getUid()))

@@ -11,6 +11,7 @@ import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ import java.util.stream.Stream;
  *   <li>Nodes that are not in the ring hold no data, so the others do not wait for them. Nor do they wait for a lost
  *       disk while nodes of the first version run: these cannot replace it before they are upgraded.
  * </ol>
+ *
+ * <p>A store of 20 nodes or more does not wait for a few impaired members: see {@link ImpairedRollout}.
  */
 public sealed interface RolloutDecision {
     /** All pods are of the newest template. */
@@ -61,10 +64,41 @@ public sealed interface RolloutDecision {
     }
 
     /** @param progress how many pods are done, in words */
-    record Wait(Hold hold, String progress) implements RolloutDecision {}
+    record Wait(Hold hold, String progress, Meanwhile meanwhile) implements RolloutDecision {
+        public Wait(Hold hold, String progress) {
+            this(hold, progress, Meanwhile.NOTHING);
+        }
+    }
+
+    /** What the operator does while a rollout waits. */
+    enum Meanwhile {
+        NOTHING,
+        /** The budget exempts no member for one pass, so that the next one sees all evictions that it has allowed. */
+        CLOSE_BUDGET,
+        /** The template works on many pods, so the next store may be upgraded. */
+        END_TURN
+    }
 
     /** The pods are as the resource asks. Those of the newer operator version replace them later. */
     record Later(Hold hold) implements RolloutDecision {}
+
+    /** Returns whether the rollout evicts pods that serve, or closes the budget in order to do that. */
+    default boolean isEvicting() {
+        return this instanceof Replace replace && replace.areServing() || does(Meanwhile.CLOSE_BUDGET);
+    }
+
+    default boolean does(Meanwhile step) {
+        return this instanceof Wait wait && wait.meanwhile() == step;
+    }
+
+    /** Returns the wait that takes the place of a decision that {@link #isEvicting}, if evictions are refused. */
+    default Wait kept() {
+        Hold hold = Hold.waiting(
+                "KeptByDisruptionBudget",
+                "a PodDisruptionBudget or a webhook blocks the eviction of a pod, for example because another pod is"
+                        + " missing");
+        return new Wait(hold, this instanceof Replace replace ? replace.progress() : ((Wait) this).progress());
+    }
 
     /** Returns what is left to do, as a sentence; empty if all pods are of the newest template. */
     default Optional<String> unfinished() {
@@ -102,7 +136,13 @@ public sealed interface RolloutDecision {
         NodePod next =
                 outdated.stream().filter(holdsUpDrain.negate()).findFirst().orElse(outdated.get(0));
         String progress = progress(seen, templates);
-        Optional<Hold> hold = LeavingVolumes.hold(seen).or(() -> unsettled(seen, templates));
+        Optional<Hold> hold = LeavingVolumes.hold(seen).or(() -> notInForce(seen, templates));
+        if (hold.isEmpty() && ImpairedRollout.applies(seen, absences)) {
+            List<NodePod> movable =
+                    outdated.stream().filter(holdsUpDrain.negate()).toList();
+            return new ImpairedRollout(seen, absences, templates, progress, outdated.size()).decide(movable);
+        }
+        hold = hold.or(() -> missingOrLeaving(seen, templates));
         if (hold.isEmpty() && (next.isReady() || holdsUpDrain.test(next))) {
             hold = disturbed(seen, absences);
         }
@@ -121,7 +161,8 @@ public sealed interface RolloutDecision {
         return new Replace(group, outdated.size(), progress);
     }
 
-    private static Stream<NodePod> updated(Observed seen, Map<String, String> templates) {
+    /** Returns the ready pods of the newest templates. */
+    static Stream<NodePod> updated(Observed seen, Map<String, String> templates) {
         return seen.pods().values().stream()
                 .filter(pod -> pod.isReady() && pod.templateHash().equals(templates.get(pod.pool())));
     }
@@ -135,8 +176,7 @@ public sealed interface RolloutDecision {
         return done + " of " + all + " pods";
     }
 
-    /** Returns what forbids replacing any pod. */
-    private static Optional<Hold> unsettled(Observed seen, Map<String, String> templates) {
+    private static Optional<Hold> notInForce(Observed seen, Map<String, String> templates) {
         for (Map.Entry<String, String> pool : templates.entrySet()) {
             PoolState state = seen.pools().get(pool.getKey());
             if (state == null && isWithoutPods(seen, pool.getKey())) {
@@ -148,10 +188,17 @@ public sealed interface RolloutDecision {
                         "the StatefulSet of pool " + pool.getKey()
                                 + " does not create pods from the newest template yet"));
             }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Hold> missingOrLeaving(Observed seen, Map<String, String> templates) {
+        for (Map.Entry<String, PoolState> pool : seen.pools().entrySet()) {
+            PoolState state = pool.getValue();
             long pods = seen.pods().values().stream()
                     .filter(pod -> pod.pool().equals(pool.getKey()))
                     .count();
-            if (pods < state.replicas() && lacksMember(seen, pool.getKey())) {
+            if (templates.containsKey(pool.getKey()) && pods < state.replicas() && lacksMember(seen, pool.getKey())) {
                 return Optional.of(Hold.waiting(
                         "PodMissing", "pool " + pool.getKey() + " has " + pods + " of " + state.replicas() + " pods"));
             }
@@ -188,12 +235,20 @@ public sealed interface RolloutDecision {
     }
 
     private static Optional<Hold> changing(Observed seen, RingState ring, List<String> lost) {
-        if (ring.placements().stream().anyMatch(placement -> placement.phase() != Placement.Phase.STABLE)) {
-            return Optional.of(Hold.waiting("RingMoving", "partitions are moving between nodes"));
-        }
+        return moving(ring).or(() -> notHeard(seen, ring, lost));
+    }
+
+    static Optional<Hold> moving(RingState ring) {
+        return ring.placements().stream().anyMatch(placement -> placement.phase() != Placement.Phase.STABLE)
+                ? Optional.of(Hold.waiting("RingMoving", "partitions are moving between nodes"))
+                : Optional.empty();
+    }
+
+    /** @param tolerated members that need not report the ring */
+    static Optional<Hold> notHeard(Observed seen, RingState ring, Collection<String> tolerated) {
         Set<String> members = Members.names(ring);
         return seen.reports().entrySet().stream()
-                .filter(node -> members.contains(node.getKey()) && !lost.contains(node.getKey()))
+                .filter(node -> members.contains(node.getKey()) && !tolerated.contains(node.getKey()))
                 .filter(node -> !node.getValue().ringHash().equals(ring.hash().toString()))
                 .findFirst()
                 .map(node ->

@@ -13,6 +13,7 @@ import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.operator.plan.ring.RollbackDecision;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -116,9 +117,24 @@ public record StorePlan(
                 hold, sizes, emptyPools, ring, pods, rollback, removal, approval, volumes, absences, lostDisks);
     }
 
-    /** Returns the same plan with one pod to replace at most. A group that cannot be evicted would block all drains. */
-    public StorePlan withoutGroup() {
+    /**
+     * Returns the same plan after a refused eviction, with one pod to replace at most: a group that cannot be evicted
+     * would block all drains. So would one pod of a store that is not whole, whose rollout therefore pauses.
+     *
+     * @param isRecent whether that pause still lasts
+     */
+    public StorePlan afterRefusedEviction(boolean isRecent) {
+        if (isRecent && rollout.isEvicting() && absences.hold().isPresent()) {
+            return with(rollout.kept());
+        }
         return rollout instanceof RolloutDecision.Replace replace ? with(replace.alone()) : this;
+    }
+
+    /** Returns whether the newest template has shown that it works, and no pod of the store is being replaced. */
+    public boolean endsUpgradeTurn(Observed seen) {
+        return rollout instanceof RolloutDecision.Done
+                        && (seen.areMembersReady() || ImpairedRollout.areFew(seen, absences))
+                || rollout.does(RolloutDecision.Meanwhile.END_TURN);
     }
 
     /** Whether there is nothing to do until the resource or the cluster changes. */
@@ -138,6 +154,9 @@ public record StorePlan(
     public Budget budget(Observed seen) {
         if (!LeavingVolumes.nodes(seen).isEmpty()) {
             return absences.closedExcept(Set.of());
+        }
+        if (rollout.does(RolloutDecision.Meanwhile.CLOSE_BUDGET)) {
+            return absences.budgetFor(List.of());
         }
         if (rollout instanceof RolloutDecision.Replace replace
                 && replace.areServing()

@@ -7,7 +7,6 @@ import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.RingDocument;
 import dev.stator.operator.plan.RolloutDecision;
 import dev.stator.operator.plan.StorePlan;
-import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.StoreEvent;
@@ -22,6 +21,7 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,17 +35,13 @@ import java.util.stream.Collectors;
  * pods.
  */
 final class DisruptiveStep {
-    private static final Hold KEPT = Hold.waiting(
-            "KeptByDisruptionBudget",
-            "a PodDisruptionBudget or a webhook blocks the eviction of a pod, for "
-                    + "example because another pod is missing");
-
     private final KeyValueStore store;
     private final StoreApi api;
     private final Nodes nodes;
-    private final Set<Names> refusedEviction;
+    private final Map<Names, Instant> refusedEviction;
     private final ReconcilePass.Running running;
     private final Consumer<StoreEvent> events;
+    private final Instant now;
     private boolean hasActed;
     private Optional<RolloutDecision> kept = Optional.empty();
 
@@ -54,7 +50,9 @@ final class DisruptiveStep {
             StoreApi api,
             ReconcilePass.Shared shared,
             ReconcilePass.Running running,
-            Consumer<StoreEvent> events) {
+            Consumer<StoreEvent> events,
+            Instant now) {
+        this.now = now;
         this.store = store;
         this.api = api;
         this.nodes = shared.nodes();
@@ -120,13 +118,13 @@ final class DisruptiveStep {
             events.accept(StoreEvents.replaced(replace));
             return;
         }
-        refusedEviction.add(Names.of(store)); // first, since some refusals are exceptions
+        refusedEviction.put(Names.of(store), now); // first, since some refusals are exceptions
         boolean areGone = pods.stream().allMatch(api::evict);
         if (areGone) {
             refusedEviction.remove(Names.of(store));
             events.accept(StoreEvents.replaced(replace));
         } else {
-            kept = Optional.of(new RolloutDecision.Wait(KEPT, replace.progress()));
+            kept = Optional.of(replace.kept());
         }
     }
 

@@ -74,7 +74,7 @@ final class ReconcilePass {
      * What all passes of an operator share.
      *
      * @param defaultImage the image of nodes whose store names none
-     * @param refusedEviction the stores whose last eviction has failed
+     * @param refusedEviction the stores whose last eviction has failed, and when
      */
     record Shared(
             Nodes nodes,
@@ -83,7 +83,7 @@ final class ReconcilePass {
             UpgradeTurns turns,
             LastAnswers heard,
             StatusThrottle pace,
-            Set<Names> refusedEviction) {}
+            Map<Names, Instant> refusedEviction) {}
 
     /**
      * The objects that tell which data a store holds.
@@ -158,8 +158,9 @@ final class ReconcilePass {
         Observed seen = running.seen();
         StorePlan plan = StorePlan.decide(store, seen, names::endpoint, objects.templates(), now);
         plan = inTurn(plan, objects, running.pods());
-        if (shared.refusedEviction().contains(names)) {
-            plan = plan.withoutGroup();
+        Instant refusedAt = shared.refusedEviction().get(names);
+        if (refusedAt != null) {
+            plan = plan.afterRefusedEviction(now.isBefore(refusedAt.plus(STUCK)));
         }
 
         // 4. Read all objects with names of the store. If one belongs to another owner, change nothing.
@@ -263,7 +264,7 @@ final class ReconcilePass {
             return plan;
         }
         Optional<Hold> hold = Optional.empty();
-        if (plan.rollout() instanceof RolloutDecision.Replace replace && replace.areServing()) {
+        if (plan.rollout().isEvicting()) {
             hold = shared.turns().take(store, api, now);
         } else if (plan.rollout() instanceof RolloutDecision.Wait wait && !UpgradeTurns.has(store)) {
             hold = Optional.of(wait.hold());
@@ -350,7 +351,7 @@ final class ReconcilePass {
     /** @return the plan with the writes that Kubernetes has refused */
     private StorePlan write(StorePlan plan, Adoption.Of data, Found found, Running running, ServingPods serving) {
         VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
-        DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record);
+        DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record, now);
         Optional<String> denial = WriteRefusal.of(() -> {
             applyBudget();
             serving.label();
@@ -373,7 +374,10 @@ final class ReconcilePass {
     private void applyBudget() {
         wanted.entrySet().removeIf(object -> {
             boolean isBudget = object.getKey() instanceof PodDisruptionBudget;
-            hasActed |= isBudget && api.apply(object.getKey(), object.getValue());
+            hasActed |= isBudget
+                    && api.apply(
+                            object.getKey(),
+                            object.getValue().map(read -> api.withLatestStatus((PodDisruptionBudget) read)));
             return isBudget;
         });
     }
@@ -416,8 +420,9 @@ final class ReconcilePass {
     }
 
     private Duration finish(StorePlan plan, Observed seen) {
-        boolean isUpgraded = plan.rollout() instanceof RolloutDecision.Done && seen.areMembersReady();
-        if (isUpgraded || store.getSpec().paused() || store.getSpec().stopped()) {
+        if (plan.endsUpgradeTurn(seen)
+                || store.getSpec().paused()
+                || store.getSpec().stopped()) {
             UpgradeTurns.end(store, api);
         }
         KeyValueStoreStatus status = report(seen, plan);

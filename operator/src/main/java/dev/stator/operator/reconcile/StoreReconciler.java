@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -98,7 +99,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 turns,
                 new LastAnswers(),
                 new StatusThrottle(),
-                ConcurrentHashMap.newKeySet());
+                new ConcurrentHashMap<>());
     }
 
     /** Returns of each store whether it should serve and has partitions with too few nodes. */
@@ -199,14 +200,28 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
 
     private static <R extends HasMetadata> EventSource<?, KeyValueStore> source(
             Class<R> kind, EventSourceContext<KeyValueStore> context) {
-        return new InformerEventSource<>(
-                InformerEventSourceConfiguration.from(kind, KeyValueStore.class)
-                        .withName(HasMetadata.getSingular(kind))
-                        .withLabelSelector(Names.MANAGED_BY + "=" + Names.OPERATOR)
-                        .withNamespacesInheritedFromController()
-                        .withSecondaryToPrimaryMapper(StoreReconciler::storeOf)
-                        .build(),
-                context);
+        InformerEventSourceConfiguration.Builder<R> events = InformerEventSourceConfiguration.from(
+                        kind, KeyValueStore.class)
+                .withName(HasMetadata.getSingular(kind))
+                .withLabelSelector(Names.MANAGED_BY + "=" + Names.OPERATOR)
+                .withNamespacesInheritedFromController()
+                .withInformerListLimit(StoreApi.LISTED_AT_A_TIME)
+                .withSecondaryToPrimaryMapper(StoreReconciler::storeOf);
+        // The cache needs only names and labels. The informers of several namespaces would share one such cache, and
+        // remove each other's objects from it.
+        if (context.getControllerConfiguration()
+                        .getInformerConfig()
+                        .getNamespaces()
+                        .size()
+                == 1) {
+            events.withItemStore(new ReducedStateItemStore<>(
+                    ReducedStateItemStore.NAME_KEY_STATE,
+                    kind,
+                    context.getClient().getKubernetesSerialization(),
+                    "metadata.uid",
+                    "metadata.labels"));
+        }
+        return new InformerEventSource<>(events.build(), context);
     }
 
     /**

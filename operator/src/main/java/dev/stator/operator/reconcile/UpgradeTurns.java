@@ -20,7 +20,7 @@ import java.util.Set;
  * reach all stores. Changes that users make to their own store do not wait.
  *
  * <p>A store whose turn it is has the label {@value #LABEL}, so that the next operator goes on with the same stores.
- * The turn ends when all pods are replaced and ready, and when the store is paused, stopped or deleted. Passes of
+ * The turn ends with {@code StorePlan.endsUpgradeTurn}, and when the store is paused, stopped or deleted. Passes of
  * several threads ask.
  */
 public final class UpgradeTurns {

@@ -3,6 +3,7 @@ package dev.stator.operator.reconcile;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.TestProfile;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,7 +18,21 @@ class DrainStoriesTest {
     @MethodSource("seeds")
     void noEvictionTakesASecondOwnerOrALastCopyAndEachDrainEndsOnceTheFaultsDo(int seed) {
         try (FakeCluster cluster = new FakeCluster()) {
-            new DrainStory(cluster, seed).play();
+            new DrainStory(cluster, seed, 0).play();
+        }
+    }
+
+    static IntStream fewerSeeds() {
+        return seeds().filter(seed -> seed % 4 == 0);
+    }
+
+    /** The rollout of such a store goes on beside impaired members. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewerSeeds")
+    @Tag("ci")
+    void neitherDoesOneDuringTheRestartOfALargeStore(int seed) {
+        try (FakeCluster cluster = new FakeCluster()) {
+            new DrainStory(cluster, seed, 18).play();
         }
     }
 }

@@ -36,9 +36,12 @@ final class DrainStory {
     private final List<String> log = new ArrayList<>();
     private final List<String> draining = new ArrayList<>();
     private final Set<String> down = new TreeSet<>();
+    private final int morePods;
     private int hostsMade;
 
-    DrainStory(FakeCluster cluster, int seed) {
+    /** @param morePods than the few of a small store */
+    DrainStory(FakeCluster cluster, int seed, int morePods) {
+        this.morePods = morePods;
         this.cluster = cluster;
         this.random = new SplittableRandom(seed);
         this.quorum = QUORUMS.get(seed % QUORUMS.size());
@@ -51,6 +54,9 @@ final class DrainStory {
         scale();
         cluster.rest();
         checker = new EvictionChecker(cluster);
+        if (morePods > 0) {
+            restart();
+        }
     }
 
     void play() {
@@ -200,7 +206,7 @@ final class DrainStory {
     }
 
     private void scale() {
-        int replicas = quorum.get(0) + random.nextInt(5);
+        int replicas = morePods + quorum.get(0) + random.nextInt(5);
         log.add("scale to " + replicas);
         cluster.apply(FakeCluster.CART.replace("replicas: 3", "replicas: " + replicas)
                 + "  replaceLostDisksAfter: 1m\n"

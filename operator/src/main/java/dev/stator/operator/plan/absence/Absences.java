@@ -237,13 +237,37 @@ public final class Absences {
     private Set<String> exemptMembers() {
         Set<String> exempt = new TreeSet<>(mayGoBeside(impaired.keySet()));
         Set<String> before = seen.budget().budget().exempt();
-        Set<String> perhapsGone = new HashSet<>(before);
+        Set<String> certain = mayGoBeside(perhapsGoneBeside(exempt));
+        exempt.removeIf(node -> !before.contains(node) && !certain.contains(node));
+        return exempt;
+    }
+
+    /** Returns the first of these members that the budget may exempt together, beside the impaired ones. */
+    public List<String> mayGoFirst(List<String> candidates, int nodesMax) {
+        return isRingKnown() ? apartFrom(impaired.keySet(), candidates, nodesMax) : List.of();
+    }
+
+    /** Returns whether such a group may be exempt at once, in place of all members that are exempt now. */
+    public boolean mayGoAtOnce(List<String> group) {
+        return apartFrom(perhapsGoneBeside(Set.copyOf(group)), group, group.size())
+                .equals(group);
+    }
+
+    private Set<String> perhapsGoneBeside(Set<String> exempt) {
+        Set<String> perhapsGone = new HashSet<>(seen.budget().budget().exempt());
         perhapsGone.removeAll(exempt);
         perhapsGone.retainAll(members.keySet());
         perhapsGone.addAll(impaired.keySet());
-        Set<String> certain = mayGoBeside(perhapsGone);
-        exempt.removeIf(node -> !before.contains(node) && !certain.contains(node));
-        return exempt;
+        return perhapsGone;
+    }
+
+    private List<String> apartFrom(Set<String> absent, List<String> candidates, int nodesMax) {
+        List<String> healthy = candidates.stream()
+                .filter(node -> !impaired.containsKey(node) && !hintHolders.contains(node))
+                .toList();
+        return impaired.keySet().stream().anyMatch(this::mayHoldHints)
+                ? List.of()
+                : owned.apart(absent, healthy, nodesMax);
     }
 
     /** Returns the members that may go if these are absent. */
@@ -256,9 +280,7 @@ public final class Absences {
                 mayGo.add(node);
             }
         }
-        if (impaired.keySet().stream().noneMatch(this::mayHoldHints)) {
-            mayGo.addAll(owned.apart(absent, nearestToImpairedFirst(), Integer.MAX_VALUE));
-        }
+        mayGo.addAll(apartFrom(absent, nearestToImpairedFirst(), Integer.MAX_VALUE));
         return mayGo;
     }
 
@@ -271,7 +293,6 @@ public final class Absences {
                 .collect(Collectors.toSet());
         Set<String> zones = hosts.stream().map(Location::zone).collect(Collectors.toSet());
         return places.entrySet().stream()
-                .filter(place -> !impaired.containsKey(place.getKey()) && !hintHolders.contains(place.getKey()))
                 .sorted(Comparator.comparing((Map.Entry<String, Location> place) -> !hosts.contains(place.getValue()))
                         .thenComparing(place -> !zones.contains(place.getValue().zone()))
                         .thenComparing(Map.Entry::getKey))

@@ -22,6 +22,15 @@ public final class Members {
         return present(ring).stream().map(Member::name).collect(Collectors.toSet());
     }
 
+    /** Returns the names of the nodes that own or join a partition that is moving. */
+    public static Set<String> moving(RingState ring) {
+        return ring.placements().stream()
+                .filter(placement -> placement.move().isPresent())
+                .flatMap(placement -> placement.writers().stream())
+                .map(disk -> ring.member(disk).orElseThrow().name())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the members whose disks are gone, and whose replicas have not all been copied to other disks. */
     public static List<Member> beingReplaced(RingState ring) {
         return ring.members().values().stream()
