@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 
 /** Relates a ring to the pods that are ready: which partitions can be read and written, and how even the shares are. */
 public final class RingHealth {
-    private static final double EXACT = 1e-9;
+    /** Shares may differ from weights by this part, as they do if the zones of a large store differ by a node. */
+    private static final double NEAR = 0.01;
 
     private final RingState ring;
     private final Observed seen;
@@ -147,8 +148,8 @@ public final class RingHealth {
                 .toList();
         double weights = active.stream().mapToDouble(Member::weight).sum();
         return active.stream()
-                .filter(member -> Math.abs(targetShare(member.id()) - member.weight() / weights) > EXACT)
-                .map(member -> "%s %.3f instead of %.3f"
+                .filter(member -> Math.abs(targetShare(member.id()) * weights / member.weight() - 1) > NEAR)
+                .map(member -> "%s %.3g instead of %.3g"
                         .formatted(member.name(), targetShare(member.id()), member.weight() / weights))
                 .toList();
     }
