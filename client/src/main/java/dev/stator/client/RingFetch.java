@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks for the ring with the ETag of the last one, so that an unchanged ring is not sent again. On the client's loop. */
+/** Asks for the ring with the ETag of the last one, so that an unchanged one is not sent. On the client's loop. */
 final class RingFetch {
     private static final String PATH = "/v1/ring?owners=true";
 

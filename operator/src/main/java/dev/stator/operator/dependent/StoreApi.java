@@ -78,8 +78,9 @@ public final class StoreApi {
     }
 
     /**
-     * Returns the version of a budget that its next write must find. The status of a large store's budget changes during
-     * most passes, whenever a pod starts or stops. That matters only in an open budget, where it may record an eviction.
+     * Returns the version of a budget that its next write must find. The status of a large store's budget changes
+     * during most passes, whenever a pod starts or stops. That matters only in an open budget, where it may record an
+     * eviction.
      */
     public PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
         return DisruptionBudget.read(read).budget().isOpen()

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  *       replaced first.
  *   <li>In any other pool, one pod that serves goes alone, and the pool waits for it. An unready pod would not show
  *       whether the template works, so it goes first only if no other pod may.
- *   <li>The next group has pods that share no partition with an impaired member, and take part in no move. Together with
- *       the impaired members it is no larger than any {@link RestartGroup}.
+ *   <li>The next group has pods that share no partition with an impaired member, and take part in no move. Together
+ *       with the impaired members it is no larger than any {@link RestartGroup}.
  * </ol>
  *
  * @param left the number of outdated pods

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells which nodes own or join the same partition in any of some rings, by the nodes' names. A lost disk counts for the
- * node that had it. The answers take the same time for any number of partitions.
+ * Tells which nodes own or join the same partition in any of some rings, by the nodes' names. A lost disk counts for
+ * the node that had it. The answers take the same time for any number of partitions.
  */
 public final class OwnedPartitions {
     private final Map<String, Integer> numbers = new HashMap<>(); // of the nodes that own a partition

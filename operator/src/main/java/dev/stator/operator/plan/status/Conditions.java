@@ -427,11 +427,11 @@ public final class Conditions {
         int replicas =
                 store.getSpec().partitions() * store.getSpec().replication().factor();
         return pods <= NODES_SUPPORTED && replicas <= REPLICAS_SUPPORTED
-                ? yes("Supported", "the store is within the tested size")
+                ? yes("Supported", "the store is within the supported size")
                 : no(
                         "TooLarge",
-                        ("the store has %d nodes and %d replicas of partitions, and at most %d and %d are tested: the"
-                                        + " operator may need more memory (docs/SIZING.md, Large stores)")
+                        ("the store has %d nodes and %d replicas of partitions, and at most %d and %d are supported:"
+                                        + " the operator may need more memory (docs/SIZING.md, Large stores)")
                                 .formatted(pods, replicas, NODES_SUPPORTED, REPLICAS_SUPPORTED));
     }
 
