@@ -24,9 +24,12 @@ final class JavaLoad {
         Kubectl kubectl = store.kubectl();
         String image =
                 kubectl.json("pod/cart-std-0").at("/spec/containers/0/image").asText();
+        String host = kubectl.run("get", "nodes", "-o", "name").contains("node/" + K3sMachines.CONTROL_PLANE + "\n")
+                ? "  nodeName: " + K3sMachines.CONTROL_PLANE + "\n" // which no test drains
+                : "";
         kubectl.apply(Readme.clientManifest(image)
                 .replace("{name: client}", "{name: java}")
-                .replace("spec:\n", "spec:\n  nodeName: " + K3sMachines.CONTROL_PLANE + "\n"));
+                .replace("spec:\n", "spec:\n" + host));
         new Shell(Path.of(".")).run(List.of("sh", "-c", PACK), 60).orFail();
         installed.machine().copy(ARCHIVE);
         kubectl.script("""
