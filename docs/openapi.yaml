@@ -555,7 +555,7 @@ paths:
         - $ref: '#/components/parameters/IfRingChanged'
         - $ref: '#/components/parameters/Deadline'
       responses:
-        '200': {$ref: '#/components/responses/Head'}
+        '200': {$ref: '#/components/responses/RingHead'}
         '304': {$ref: '#/components/responses/RingNotModified'}
         '400': {$ref: '#/components/responses/ProblemHead'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1227,6 +1227,13 @@ components:
     Head:
       description: A get would succeed.
       headers:
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    RingHead:
+      description: A get of the ring would succeed.
+      headers:
+        ETag: {$ref: '#/components/headers/ETagOfRing'}
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
