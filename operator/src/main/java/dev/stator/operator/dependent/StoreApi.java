@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
@@ -78,24 +79,26 @@ public final class StoreApi {
     }
 
     /**
-     * Returns the version of a budget that its next write must find. The status of a large store's budget changes
-     * during most passes, whenever a pod starts or stops. That matters only in an open budget, where it may record an
-     * eviction.
+     * Does {@link #apply} for the budget. The status of a large store's budget changes during most passes, whenever a
+     * pod starts or stops. That is a conflict only in an open budget, where it may record an eviction.
      */
-    public PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
-        return DisruptionBudget.read(read).budget().isOpen()
-                ? read
-                : budget().filter(now -> now.getMetadata()
-                                        .getUid()
-                                        .equals(read.getMetadata().getUid())
-                                && Objects.equals(
-                                        now.getMetadata().getGeneration(),
-                                        read.getMetadata().getGeneration())
-                                && now.getMetadata()
-                                        .getAnnotations()
-                                        .equals(read.getMetadata().getAnnotations())
-                                && DisruptionBudget.read(now).evicted().isEmpty())
-                        .orElse(read);
+    public boolean applyBudget(PodDisruptionBudget wanted, Optional<PodDisruptionBudget> read) {
+        return apply(wanted, read.map(live -> Merge.isAsWanted(live, wanted) ? live : withLatestStatus(live)));
+    }
+
+    private PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
+        if (DisruptionBudget.read(read).budget().isOpen()) {
+            return read;
+        }
+        return budget().filter(now -> differsInStatusAlone(now.getMetadata(), read.getMetadata()))
+                .filter(now -> DisruptionBudget.read(now).evicted().isEmpty())
+                .orElse(read);
+    }
+
+    private static boolean differsInStatusAlone(ObjectMeta now, ObjectMeta read) {
+        return now.getUid().equals(read.getUid())
+                && Objects.equals(now.getGeneration(), read.getGeneration())
+                && now.getAnnotations().equals(read.getAnnotations());
     }
 
     /** Returns the ConfigMap with the ring, or with the names of its parts. */

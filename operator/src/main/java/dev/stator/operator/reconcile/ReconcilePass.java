@@ -353,7 +353,7 @@ final class ReconcilePass {
         VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
         DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record, now);
         Optional<String> denial = WriteRefusal.of(() -> {
-            applyBudget();
+            applyBudget(found.budget());
             serving.label();
             noteLostHosts(plan.lostDisks());
             sizes.remake(wanted, running.seen(), plan.growth());
@@ -371,14 +371,13 @@ final class ReconcilePass {
     }
 
     /** The budget comes first: it must not wait for another write, and must be closed before a ring begins a refill. */
-    private void applyBudget() {
+    private void applyBudget(Optional<PodDisruptionBudget> read) {
         wanted.entrySet().removeIf(object -> {
-            boolean isBudget = object.getKey() instanceof PodDisruptionBudget;
-            hasActed |= isBudget
-                    && api.apply(
-                            object.getKey(),
-                            object.getValue().map(read -> api.withLatestStatus((PodDisruptionBudget) read)));
-            return isBudget;
+            if (!(object.getKey() instanceof PodDisruptionBudget budget)) {
+                return false;
+            }
+            hasActed |= api.applyBudget(budget, read);
+            return true;
         });
     }
 
