@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Turns single requests into one batch, and its results into the answers that they would have got (docs/API.md). So the
@@ -40,6 +41,8 @@ final class BatchCodec {
             Map.entry("stator-ttl-scope", "ttlScope"),
             Map.entry("if-match", "ifMatch"),
             Map.entry("if-none-match", "ifNoneMatch"));
+
+    private static final Set<String> OF_VALUES = Set.of("content-type", "stator-ttl", "stator-expires");
 
     private static final Map<String, String> HEADERS =
             Map.of("context", "stator-context", "etag", "etag", "siblings", "stator-siblings", "write", "stator-write");
@@ -86,10 +89,9 @@ final class BatchCodec {
         boolean isRetry = false;
         for (int i = 0; i < query.headers().size(); i += 2) {
             String header = query.headers().get(i);
-            boolean isOfValues = header.equals("content-type") || header.equals("stator-ttl");
             if (header.equals("stator-retry")) {
                 isRetry = true;
-            } else if (query.method() != HttpMethod.DELETE || !isOfValues) { // a single delete ignores these
+            } else if (query.method() != HttpMethod.DELETE || !OF_VALUES.contains(header)) { // a delete ignores these
                 json.writeStringField(
                         Objects.requireNonNull(FIELDS.get(header), header),
                         query.headers().get(i + 1));

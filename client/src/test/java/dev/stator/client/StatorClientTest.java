@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -119,6 +120,7 @@ class StatorClientTest {
     void aWriteCarriesItsBytesContextConditionAndAnId() throws Exception {
         FakeNode node = node(FakeNode.status(204));
         WriteOptions options = WriteOptions.PLAIN
+                .withExpiry(Instant.parse("2030-01-31T14:00:00.250Z"))
                 .withContext(new Context("before"))
                 .withContentType("text/plain")
                 .withTtl(Duration.ofHours(1))
@@ -134,6 +136,7 @@ class StatorClientTest {
                     .containsEntry("stator-context", "before")
                     .containsEntry("content-type", "text/plain")
                     .containsEntry("stator-ttl", "3600000ms")
+                    .containsEntry("stator-expires", "2030-01-31T14:00:00.250Z")
                     .containsEntry("if-match", "\"e\"");
             assertThat(asked.headers().get("stator-write-id")).hasSizeBetween(1, 64);
         });

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.InProcessCommand;
-import dev.stator.client.ReadResult;
+import dev.stator.client.ListedKey;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,8 +40,7 @@ abstract class DirectoryBackupCases {
                     .hasSize(BackupIT.KEYS)
                     .containsEntry("two", "application/octet-stream Yg==, text/a YQ==");
             assertThat(Exported.keys(small)).isEqualTo(before);
-            assertThat(expiry(small))
-                    .isBetween(expiry(cart).minusSeconds(10), expiry(cart).plusSeconds(10));
+            assertThat(expiry(small)).isEqualTo(expiry(cart));
             assertThat(small.inProcess("backup", "--to", again).orFail().out()).contains("503 keys", "in 16 parts");
 
             small.inProcess("delete", "--prefix", "user/", "--yes").orFail();
@@ -167,10 +166,12 @@ abstract class DirectoryBackupCases {
         return text.replace('\'', '"');
     }
 
-    private static Instant expiry(Cluster cluster) throws InterruptedException {
+    /** A list has the time in milliseconds, where a get has whole seconds. */
+    private static Instant expiry(Cluster cluster) {
         try (StatorClient client = cluster.patientClient()) {
-            ReadResult.Found found = (ReadResult.Found) client.blocking().get(Key.of("session"));
-            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(found.expires().orElseThrow(), Instant::from);
+            ListedKey key =
+                    client.blocking().keys(Optional.of(Key.of("session")), true).next();
+            return key.versions().get(0).expires().orElseThrow();
         }
     }
 }

@@ -143,8 +143,9 @@ final class KeyImport {
                 .withContext(seenBefore)
                 .withContentType(type)
                 .withWriteId(writeId(seenBefore, version.expires(), type, body));
+        // Older nodes use the TTL, and the oldest ones would keep the value for ever without it.
         return version.expires()
-                .map(end -> options.withTtl(Duration.between(clock.instant(), end)))
+                .map(end -> options.withExpiry(end).withTtl(Duration.between(clock.instant(), end)))
                 .orElse(options);
     }
 

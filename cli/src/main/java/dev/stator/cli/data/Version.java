@@ -34,7 +34,7 @@ record Version(
 
     private static final Duration LIFETIME_MIN = Duration.ofSeconds(1);
 
-    /** A put names a lifetime, not its end: that depends on how long the put takes, and on the clock of the node. */
+    /** An older release imports a TTL, whose end depends on how long the put takes, and on the clock of the node. */
     private static final Duration CLOCKS_APART = Duration.ofSeconds(10);
 
     Version {

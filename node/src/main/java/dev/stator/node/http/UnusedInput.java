@@ -1,6 +1,7 @@
 package dev.stator.node.http;
 
 import dev.stator.node.http.key.Checksums;
+import dev.stator.node.http.key.RequestOptions;
 import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Incoming;
 import dev.stator.node.http.message.Refused;
@@ -64,7 +65,7 @@ final class UnusedInput {
             case "stator-ttl-scope" ->
                 !method.equals(HttpMethod.PATCH) && onlyOnReads(method, "Stator-Ttl-Scope is only for a patch");
             case "content-md5" -> !takesBody(method);
-            case "stator-expires" -> !takesBody(method) || head.headers().contains(Headers.TTL);
+            case "stator-expires" -> !takesBody(method) || RequestOptions.prefersTtl(head.headers());
             case "content-digest", "repr-digest", "digest" ->
                 !takesBody(method) || Checksums.knownIn(value.toString()).isEmpty();
             // a program that copies a key may send all headers of the answer back

@@ -60,11 +60,12 @@ public record ClientWrite(
 
     /**
      * The same write, with an expiry at a given time. Versions keep a TTL, which differs from one attempt to the next,
-     * so the identity is made from the time instead.
+     * so the identity is made from the time instead. If the time has passed, the value expires at once.
      */
     public ClientWrite expiringAt(long expires, long now) {
         WriteIdentity withEnd = WriteIdentity.of(identity + "@" + expires, kindOf(operation), contentHash, type());
-        return new ClientWrite(key, operation, expires - now, bytes, contentHash, withEnd, context, condition, now);
+        long ttl = Math.max(1, expires - now);
+        return new ClientWrite(key, operation, ttl, bytes, contentHash, withEnd, context, condition, now);
     }
 
     /** The same delete, which leaves a tombstone also where the key never was, and replaces nothing. */

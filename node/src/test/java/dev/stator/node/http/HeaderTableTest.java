@@ -122,6 +122,32 @@ class HeaderTableTest extends BothVersions {
     }
 
     @Test
+    void importKeepsItsExpiryHoweverLateItArrives() throws Exception {
+        long end = System.currentTimeMillis() + 3_600_000;
+
+        importWith(end, "2h");
+        importWith(end, "3h");
+
+        ClientWrite first = servers.gateway().writes().get(0).write();
+        ClientWrite repeated = servers.gateway().writes().get(1).write();
+        assertThat(List.of(first.expires(0), repeated.expires(0))).containsOnly(end);
+        assertThat(repeated.identity()).isEqualTo(first.identity());
+    }
+
+    @Test
+    void importedValueThatHasExpiredOnItsWayIsWrittenAsExpired() throws Exception {
+        importWith(System.currentTimeMillis() - 5_000, "2s");
+
+        assertThat(servers.gateway().writes().get(0).write().expires(0))
+                .isLessThanOrEqualTo(System.currentTimeMillis() + 1);
+    }
+
+    private void importWith(long end, String ttl) throws Exception {
+        String id = "import-" + "0".repeat(32);
+        sendWith("PUT", "Stator-Write-Id", id, "Stator-Expires", Long.toString(end), "Stator-Ttl", ttl);
+    }
+
+    @Test
     void laterAttemptWithTheSameEndIsTheSameWrite() {
         ClientWrite put = Story.put("milk");
 

@@ -201,7 +201,7 @@ public final class KeyResource {
         Optional<CausalContext> context = RequestOptions.context(headers, tokens, key);
         Condition condition = Preconditions.ofWrite(headers);
         OptionalLong expires = RequestOptions.expires(headers, now);
-        long ttl = RequestOptions.ttlMillis(headers);
+        long ttl = expires.isPresent() ? 0 : RequestOptions.ttlMillis(headers);
         ClientWrite write = ClientWrite.of(key, operation, ttl, bytes, writeId(headers), context, condition);
         return expires.isPresent() ? write.expiringAt(expires.getAsLong(), now) : write;
     }

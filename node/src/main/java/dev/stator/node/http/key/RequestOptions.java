@@ -3,6 +3,7 @@ package dev.stator.node.http.key;
 import dev.stator.node.http.message.Accept;
 import dev.stator.node.http.message.Headers;
 import dev.stator.node.http.message.Refused;
+import dev.stator.node.message.ImportMarks;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.MalformedBytesException;
@@ -108,14 +109,26 @@ public final class RequestOptions {
         return OptionalLong.of(deadline);
     }
 
-    /** Parses {@code Stator-Expires}; empty without it, and beside a {@code Stator-Ttl}, which renews a value. */
+    /**
+     * Returns whether {@code Stator-Ttl} takes precedence over {@code Stator-Expires}, which a client may have copied
+     * from an answer. An import sends the TTL only for older nodes, since a TTL ends later by the delay of its request.
+     */
+    public static boolean prefersTtl(HttpHeaders headers) throws Refused {
+        return headers.contains(Headers.TTL) && !isImport(headers);
+    }
+
+    private static boolean isImport(HttpHeaders headers) throws Refused {
+        return writeId(headers).filter(ImportMarks::isWriteId).isPresent();
+    }
+
+    /** Parses {@code Stator-Expires}, unless a TTL takes precedence. Only an import may name a time that has passed. */
     static OptionalLong expires(HttpHeaders headers, long now) throws Refused {
         String text = only(headers, Headers.EXPIRES);
-        if (text == null || headers.contains(Headers.TTL)) {
+        if (text == null || prefersTtl(headers)) {
             return OptionalLong.empty();
         }
         long expires = epochMillis("Stator-Expires", text.strip());
-        if (expires <= now || expires - now > TTL_MAX_MILLIS) {
+        if ((expires <= now && !isImport(headers)) || expires - now > TTL_MAX_MILLIS) {
             throw Refused.badRequest("Stator-Expires must be within the next 3650 days: " + byTheClock(expires, now));
         }
         return OptionalLong.of(expires);
