@@ -3,8 +3,12 @@ package dev.stator.operator;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.RegisteredController;
 import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Checks whether the operator receives changes of stores. It has one informer for each kind and watched namespace. An
@@ -34,12 +38,14 @@ final class OperatorHealth {
 
     /** Returns the informers of each kind, one per namespace. */
     @SuppressWarnings({"rawtypes", "unchecked"}) // the framework's own signatures
-    private List<Collection<InformerHealthIndicator>> informers() {
-        return operator.getRuntimeInfo().getRegisteredControllers().stream()
+    private Collection<List<InformerHealthIndicator>> informers() {
+        Map<Class<?>, List<InformerHealthIndicator>> byKind = new HashMap<>();
+        operator.getRuntimeInfo().getRegisteredControllers().stream()
                 .map(RegisteredController::getControllerHealthInfo)
                 .flatMap(health -> health.informerEventSourceHealthIndicators().values().stream())
-                .map(source -> (Collection<InformerHealthIndicator>)
-                        source.informerHealthIndicators().values())
-                .toList();
+                .forEach(source -> byKind.computeIfAbsent(
+                                ((EventSource<?, ?>) source).resourceType(), kind -> new ArrayList<>())
+                        .addAll(source.informerHealthIndicators().values()));
+        return byKind.values();
     }
 }

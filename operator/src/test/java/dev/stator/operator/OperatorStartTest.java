@@ -3,14 +3,20 @@ package dev.stator.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.admin.PodNodes;
+import dev.stator.operator.desired.Names;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.Eventually;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.processing.Controller;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +68,35 @@ class OperatorStartTest {
         awaitStatus();
         awaitReady(new OperatorHealth(operator));
         assertThat(new OperatorHealth(operator).isHealthy()).isTrue();
+    }
+
+    @Test
+    void cachesKeepTheNamesOfEachNamespaceAndNoContent() throws Exception {
+        for (String namespace : List.of("bank", "shop")) {
+            ConfigMap map = new ConfigMapBuilder()
+                    .withNewMetadata()
+                    .withNamespace(namespace)
+                    .withName("ring")
+                    .addToLabels(Names.MANAGED_BY, Names.OPERATOR)
+                    .endMetadata()
+                    .addToData("large", "content")
+                    .build();
+            cluster.api().resource(map).create();
+        }
+        Operator operator = operator("bank,shop");
+
+        operator.start();
+
+        Eventually.await("both objects").pollInSameThread().untilAsserted(() -> assertThat(cachedConfigMaps(operator))
+                .map(map -> map.getMetadata().getNamespace() + " " + map.getData())
+                .containsExactlyInAnyOrder("bank {}", "shop {}"));
+    }
+
+    private static Stream<ConfigMap> cachedConfigMaps(Operator operator) {
+        Controller<?> controller =
+                (Controller<?>) operator.getRegisteredControllers().iterator().next();
+        return controller.getEventSourceManager().getEventSourcesFor(ConfigMap.class).stream()
+                .flatMap(source -> ((InformerEventSource<ConfigMap, ?>) source).list());
     }
 
     @Test

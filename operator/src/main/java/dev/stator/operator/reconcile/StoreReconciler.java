@@ -194,34 +194,36 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     @Override
     public List<EventSource<?, KeyValueStore>> prepareEventSources(EventSourceContext<KeyValueStore> context) {
         List<EventSource<?, KeyValueStore>> sources = new ArrayList<>();
-        KINDS.forEach(kind -> sources.add(source(kind, context)));
+        for (String namespace :
+                context.getControllerConfiguration().getInformerConfig().getNamespaces()) {
+            KINDS.forEach(kind -> sources.add(source(kind, namespace, context)));
+        }
         return sources;
     }
 
+    /**
+     * The cache needs only names and labels. Each namespace has its own source, since the informers of one source would
+     * share that cache, and remove each other's objects from it.
+     *
+     * @param namespace a name, or the SDK's word for all namespaces
+     */
     private static <R extends HasMetadata> EventSource<?, KeyValueStore> source(
-            Class<R> kind, EventSourceContext<KeyValueStore> context) {
-        InformerEventSourceConfiguration.Builder<R> events = InformerEventSourceConfiguration.from(
-                        kind, KeyValueStore.class)
-                .withName(HasMetadata.getSingular(kind))
+            Class<R> kind, String namespace, EventSourceContext<KeyValueStore> context) {
+        InformerEventSourceConfiguration<R> events = InformerEventSourceConfiguration.from(kind, KeyValueStore.class)
+                .withName(HasMetadata.getSingular(kind) + "/" + namespace)
                 .withLabelSelector(Names.MANAGED_BY + "=" + Names.OPERATOR)
-                .withNamespacesInheritedFromController()
+                .withNamespaces(Set.of(namespace))
+                .withFollowControllerNamespacesChanges(false)
                 .withInformerListLimit(StoreApi.LISTED_AT_A_TIME)
-                .withSecondaryToPrimaryMapper(StoreReconciler::storeOf);
-        // The cache needs only names and labels. The informers of several namespaces would share one such cache, and
-        // remove each other's objects from it.
-        if (context.getControllerConfiguration()
-                        .getInformerConfig()
-                        .getNamespaces()
-                        .size()
-                == 1) {
-            events.withItemStore(new ReducedStateItemStore<>(
-                    ReducedStateItemStore.NAME_KEY_STATE,
-                    kind,
-                    context.getClient().getKubernetesSerialization(),
-                    "metadata.uid",
-                    "metadata.labels"));
-        }
-        return new InformerEventSource<>(events.build(), context);
+                .withSecondaryToPrimaryMapper(StoreReconciler::storeOf)
+                .withItemStore(new ReducedStateItemStore<>(
+                        ReducedStateItemStore.NAME_KEY_STATE,
+                        kind,
+                        context.getClient().getKubernetesSerialization(),
+                        "metadata.uid",
+                        "metadata.labels"))
+                .build();
+        return new InformerEventSource<>(events, context);
     }
 
     /**
