@@ -27,6 +27,7 @@ import dev.stator.node.wire.Transport;
 import dev.stator.node.wire.WireSettings;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
+import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.TransferRate;
 import io.netty.channel.EventLoopGroup;
@@ -47,11 +48,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Stands in for all nodes of a store, in one pod on the network of the control plane. Each node has the real admin port
  * at its pod's address, and all share the real ring API. The nodes hold no data: a ring reaches all members at once,
- * and a replica is copied at once.
+ * and a replica is copied at once, unless a post of {@code true} to {@code /hold} has stopped all copies.
  *
  * <p>{@link SimulatedPods} posts a line for each running node, with its name, address, disk ID, and whether its peers
  * reach it. The answer has the number of status pages served so far, and then the names of the ready nodes.
@@ -72,6 +74,8 @@ final class SimulatedNodesProgram implements RingControl {
     private volatile Map<String, Node> nodes = Map.of(); // by address
     private volatile Map<DiskId, Standing> unreachable = Map.of();
     private volatile Optional<RingState> ring = Optional.empty();
+    private volatile Map<DiskId, List<Integer>> unfilled = Map.of();
+    private volatile boolean holdsCopies;
 
     private SimulatedNodesProgram(String clusterId) {
         this.clusterId = clusterId;
@@ -82,6 +86,7 @@ final class SimulatedNodesProgram implements RingControl {
         program.serveRingApi();
         var control = com.sun.net.httpserver.HttpServer.create(new InetSocketAddress(PORT), 0);
         control.createContext("/", program::answer);
+        control.createContext("/hold", program::hold);
         control.start();
     }
 
@@ -128,6 +133,22 @@ final class SimulatedNodesProgram implements RingControl {
         exchange.sendResponseHeaders(200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
+    }
+
+    private synchronized void hold(HttpExchange exchange) throws IOException {
+        holdsCopies =
+                Boolean.parseBoolean(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        ring.ifPresent(this::noteUnfilled);
+        exchange.sendResponseHeaders(200, -1);
+        exchange.close();
+    }
+
+    private void noteUnfilled(RingState next) {
+        unfilled = IntStream.range(0, next.partitions())
+                .filter(partition -> holdsCopies && next.placement(partition).phase() == Placement.Phase.JOINT)
+                .boxed()
+                .collect(Collectors.groupingBy(partition ->
+                        next.placement(partition).move().orElseThrow().to()));
     }
 
     private void noteUnreachable() {
@@ -191,7 +212,7 @@ final class SimulatedNodesProgram implements RingControl {
                 false,
                 0,
                 List.of(),
-                settled(view.map(ClusterView::ring)),
+                settled(view.map(ClusterView::ring), unfilled.getOrDefault(node.disk(), List.of())),
                 DiskUse.UNKNOWN,
                 0,
                 List.of(),
@@ -203,9 +224,9 @@ final class SimulatedNodesProgram implements RingControl {
                 .filter(view -> view.isAdmitted(node.disk()));
     }
 
-    private static TransferReport settled(Optional<RingState> held) {
+    private static TransferReport settled(Optional<RingState> held, List<Integer> unfilled) {
         long epoch = held.map(known -> known.epoch().number()).orElse(0L);
-        return new TransferReport(epoch, List.of(), false, 0, List.of(), 0, TransferRate.NONE);
+        return new TransferReport(epoch, unfilled, false, 0, List.of(), 0, TransferRate.NONE);
     }
 
     @Override
@@ -219,8 +240,9 @@ final class SimulatedNodesProgram implements RingControl {
     }
 
     @Override
-    public void adopt(RingState next, Consumer<Adoption> then) {
+    public synchronized void adopt(RingState next, Consumer<Adoption> then) {
         if (ring.map(known -> next.epoch().isAfter(known.epoch())).orElse(true)) {
+            noteUnfilled(next);
             ring = Optional.of(next);
         }
         then.accept(new Adoption.Adopted(next.epoch().number()));
@@ -228,7 +250,7 @@ final class SimulatedNodesProgram implements RingControl {
 
     @Override
     public TransferReport report() {
-        return settled(ring);
+        return settled(ring, List.of());
     }
 
     /** Returns a part of a node that the operator never calls. */

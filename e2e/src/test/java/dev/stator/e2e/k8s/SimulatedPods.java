@@ -129,15 +129,18 @@ final class SimulatedPods implements AutoCloseable {
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null && !failed.contains(name(pod)))
                 .map(this::line)
                 .collect(Collectors.joining());
-        String path =
-                "/api/v1/namespaces/%s/pods/simulated-nodes:%d/proxy/".formatted(namespace, SimulatedNodesProgram.PORT);
-        List<String> answer = client.raw(path, "POST", running).lines().toList();
+        List<String> answer = post("", running).lines().toList();
         pagesServed = Long.parseLong(answer.get(0));
         Set<String> ready = Set.copyOf(answer);
         started.stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .filter(pod -> isReady(pod) != ready.contains(name(pod)))
                 .forEach(pod -> markReady(pod, !isReady(pod)));
+    }
+
+    private String post(String page, String body) {
+        String path = "/api/v1/namespaces/%s/pods/simulated-nodes:%d/proxy/%s";
+        return client.raw(path.formatted(namespace, SimulatedNodesProgram.PORT, page), "POST", body);
     }
 
     private String line(Pod pod) {
@@ -189,6 +192,11 @@ final class SimulatedPods implements AutoCloseable {
 
     void recover(String node) {
         failed.remove(node);
+    }
+
+    /** While copies are held, no move gets beyond its first phase. */
+    void holdCopies(boolean holds) {
+        post("hold", Boolean.toString(holds));
     }
 
     /** Returns how many status pages all nodes have served; about a second old. */

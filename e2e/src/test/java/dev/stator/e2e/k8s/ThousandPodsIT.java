@@ -301,11 +301,14 @@ class ThousandPodsIT {
     /** The operator dies in the middle of a change, and the next one ends it. */
     private void killOperator(SimulatedStore store) {
         int size = Members.present(store.ring()).size() + 3;
+        store.pods().holdCopies(true);
         store.scale(size);
         store.await(
                 "a further move begun",
-                () -> isOperatorUp() && Members.present(store.ring()).size() == size);
+                () -> isOperatorUp() && !Members.moving(store.ring()).isEmpty());
         installed.operator().run("delete", "pods", "--all", "--force", "--grace-period=0");
+        assertThat(Members.moving(store.ring())).isNotEmpty();
+        store.pods().holdCopies(false);
         store.await(
                 "whole under the next operator",
                 () -> isOperatorUp()
