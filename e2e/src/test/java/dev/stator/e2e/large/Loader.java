@@ -40,10 +40,23 @@ public final class Loader {
         }
     }
 
+    /** Puts every second key again. Keys that follow each other would empty whole files, which leaves no garbage. */
+    public void overwriteHalf(long stepKeys) throws InterruptedException {
+        for (long first = 0; first < data.keys(); first += 2 * stepKeys) {
+            long end = Math.min(data.keys(), first + 2 * stepKeys);
+            put(first, end, 2);
+            Progress.say("%,d of %,d keys are overwritten", end / 2, data.keys() / 2);
+        }
+    }
+
     /** Returns when all these keys are acknowledged. The client's timeout bounds each put. */
     public void put(long first, long count) throws InterruptedException {
+        put(first, first + count, 1);
+    }
+
+    private void put(long first, long end, int stride) throws InterruptedException {
         writtenAt = System.nanoTime();
-        for (long number = first; number < first + count; number++) {
+        for (long number = first; number < end; number += stride) {
             send(number);
             repeatFailed();
         }

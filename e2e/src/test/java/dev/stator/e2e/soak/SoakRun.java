@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * One run, and the processes that it starts.
  *
  * <ol>
- *   <li>Two linked stores start as the last release, and the main one is loaded by puts.
+ *   <li>Two linked stores start as the last release, and the main one is loaded by puts. Half of its keys are
+ *       put twice.
  *   <li>The clients begin, and each node is upgraded in turn.
  *   <li>Faults follow each other, each after the stores have recovered from the last. The first round is always
  *       completed. A last backup follows.
@@ -128,10 +129,13 @@ final class SoakRun extends WorkDirectory {
         });
     }
 
+    /** The overwrites leave more garbage than a node tolerates, so its files are level before the clients begin. */
     private void load() throws IOException, InterruptedException {
         ClientConfig config = stores.main().clientConfig(stores.main().nodes());
         try (StatorClient client = StatorClient.openWithCallbacksOnLoop(config.withTimeout(ClientConfig.TIMEOUT_MAX))) {
-            new Loader(client, settings.data()).putAll(LOAD_STEP_KEYS);
+            Loader loader = new Loader(client, settings.data());
+            loader.putAll(LOAD_STEP_KEYS);
+            loader.overwriteHalf(LOAD_STEP_KEYS);
         }
         health.await();
     }
