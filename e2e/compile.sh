@@ -17,7 +17,7 @@ compile() {
   if [ -d "$built" ]; then return; fi
   # These programs need only the client, so a change to the node is no reason to build.
   if [ ! -f "$stamp" ] || [ -n "$(find "$root"/{ring,client}/src/main -newer "$stamp" -print -quit)" ]; then
-    "$root/stator" --version >/dev/null
+    "$root/stator" --help >/dev/null
   fi
   echo "$name: compiling ..." >&2
   mkdir -p "${built%/*}"

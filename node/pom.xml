@@ -63,6 +63,28 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Records the commit for the class Build. Sources without Git can name it with -Dgit.commit. -->
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
+                      outputproperty="git.commit" errorproperty="git.error">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+                <property name="git.commit" value=""/>
+                <!-- A file that is written anew would make Maven build the jar again. -->
+                <echo file="${project.build.directory}/commit.txt" message="${git.commit}"/>
+                <copy todir="${project.build.outputDirectory}/dev/stator/node/build" overwrite="true">
+                  <fileset file="${project.build.directory}/commit.txt">
+                    <different targetdir="${project.build.outputDirectory}/dev/stator/node/build"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>rocksdb-for-linux</id>
             <phase>${image.phase}</phase>
             <goals><goal>run</goal></goals>

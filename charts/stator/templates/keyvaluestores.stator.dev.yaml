@@ -2837,6 +2837,9 @@ spec:
               clusterId:
                 description: clusterId is the UID of the resource that first created the data. Retained volumes carry it in the label stator.dev/cluster-id.
                 type: string
+              commit:
+                description: "The nodes were built from this commit. During an upgrade it lists all their commits, with 'unknown' for nodes that report none."
+                type: string
               conditions:
                 description: "The conditions are Ready, Progressing, Degraded, QuorumAvailable, RingStable, FullyReplicated, HandoffDrained, CapacityWeightsEffective, QuorumOverlap, PartitionsSufficient, TLSServing, Paused, EvictionAllowed, SpreadOverZones and SizeSupported. A store with links also has LinksInStep, and a store with backups has BackedUp."
                 items:

@@ -29,6 +29,7 @@ import dev.stator.cli.command.sizing.PlanCommand;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
+import dev.stator.node.build.Build;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -137,6 +138,9 @@ public final class Main implements Callable<Integer>, Supplier<Terminal> {
     private static int written(Terminal terminal, CommandLine line, int code) {
         try {
             terminal.out().requireWritten();
+            if (line.getParseResult().asCommandLineList().stream().anyMatch(CommandLine::isVersionHelpRequested)) {
+                terminal.err().println("commit " + Build.COMMIT); // scripts read the version's one line of output
+            }
             return code;
         } catch (Failure e) {
             if (!terminal.out().isReaderGone()) {

@@ -2,6 +2,8 @@ package dev.stator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,8 +97,12 @@ class HelpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--version", "-V"})
-    void theVersionIsOneLine(String word) {
-        assertThat(Called.with(word).out()).matches("stator \\S+\n");
+    void theVersionIsOneLineAndTheCommitIsAMessage(String word) {
+        Called called = Called.with(word);
+
+        assertThat(called.out()).matches("stator \\S+\n");
+        assertThat(called.err())
+                .matches(Files.exists(Path.of("../.git")) ? "commit [0-9a-f]{8,}(-dirty)?\n" : "commit unknown\n");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.stator.node;
 
+import dev.stator.node.build.Build;
 import dev.stator.node.config.MemoryShares;
 import dev.stator.node.config.NodeConfig;
 import dev.stator.node.control.ClusterEventLogger;
@@ -185,7 +186,7 @@ final class Node {
                 config.settings(),
                 config.limits().maxValueBytes(),
                 config.limits().maxSiblings(),
-                version(),
+                Build.VERSION,
                 kernel.links()::seen);
         internode
                 .start(
@@ -396,11 +397,6 @@ final class Node {
         return view.map(now -> QuarantineAdvice.of(now, heard, config.settings().writeQuorum())
                         .text())
                 .orElse(QuarantineAdvice.LATER);
-    }
-
-    private static String version() {
-        String version = Node.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
     }
 
     /**

@@ -81,7 +81,17 @@ class ArchitectureTest extends ArchitectureRules {
                             "http.batch")),
             Map.entry(
                     "http.admin",
-                    Set.of("version", "message", "port", "view", "kernel", "http.message", "http.connection", "http")),
+                    Set.of(
+                            "build",
+                            "version",
+                            "message",
+                            "port",
+                            "view",
+                            "kernel",
+                            "http.message",
+                            "http.connection",
+                            "http")),
+            Map.entry("build", Set.of()),
             Map.entry("tls", Set.of("version", "message", "port", "kernel")),
             Map.entry("system", Set.of("port", "kernel")),
             Map.entry("config", Set.of("kernel", "http")),

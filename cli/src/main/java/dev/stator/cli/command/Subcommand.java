@@ -1,5 +1,6 @@
 package dev.stator.cli.command;
 
+import dev.stator.node.build.Build;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -22,8 +23,7 @@ public abstract class Subcommand implements Callable<Integer> {
     public static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Subcommand.class.getPackage().getImplementationVersion();
-            return new String[] {"stator " + (version == null ? "development" : version)};
+            return new String[] {"stator " + Build.VERSION};
         }
     }
 }

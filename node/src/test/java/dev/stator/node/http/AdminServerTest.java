@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.node.build.Build;
 import dev.stator.node.http.admin.AdminServer;
 import dev.stator.node.http.admin.PrometheusTelemetry;
 import dev.stator.node.http.connection.Listener;
@@ -138,6 +139,7 @@ class AdminServerTest {
         JsonNode json = new ObjectMapper().readTree(answer.body());
         assertThat(json.get("name").asText()).isEqualTo("a");
         assertThat(json.get("version").asText()).isEqualTo("1.2.3");
+        assertThat(json.get("commit").asText()).isEqualTo(Build.COMMIT);
         assertThat(json.get("storeId").asText()).isEqualTo(TestServers.SELF.toString());
         assertThat(json.get("clusterId").asText()).isEqualTo(TestServers.CLUSTER);
         assertThat(json.get("incarnation").asText()).isEqualTo("0000000000000abc");

@@ -115,6 +115,7 @@ public final class PodNodes implements Nodes, AutoCloseable {
                     new RingEpoch(epoch.asLong()),
                     status.path("ringHash").asText(),
                     status.path("version").asText(),
+                    status.path("commit").asText(),
                     NodeAdmin.hintedBytes(status),
                     NodeAdmin.holdsNeededHints(status),
                     NodeAdmin.treePairsDue(status),

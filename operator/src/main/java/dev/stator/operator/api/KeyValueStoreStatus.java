@@ -35,6 +35,11 @@ public record KeyValueStoreStatus(
         @JsonPropertyDescription("The nodes run this version of Stator.") @Nullable
         String version,
 
+        @JsonPropertyDescription("The nodes were built from this commit. During an upgrade it lists all their commits,"
+                + " with 'unknown' for nodes that report none.")
+        @Nullable
+        String commit,
+
         @JsonPropertyDescription(
                 "restarted is the value of the annotation stator.dev/restart whose rolling restart finished last.")
         @Nullable
@@ -111,6 +116,7 @@ public record KeyValueStoreStatus(
                 nodes,
                 readyNodes,
                 version,
+                commit,
                 restarted,
                 ring,
                 operation,

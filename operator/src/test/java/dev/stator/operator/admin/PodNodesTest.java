@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PodNodesTest {
     private static final String FULL = """
         {"storeId": "00000000000000070000000000000001", "clusterId": "uid", "epoch": 3, "ringHash": "abc",
-         "version": "1", "members": [
+         "version": "1", "commit": "0123abcd", "members": [
            {"storeId": "00000000000000070000000000000001", "reachable": true},
            {"storeId": "00000000000000070000000000000002", "reachable": false}], "hints": {"a": {"bytes": 2}, \
         "b": {"bytes": 3}}, "treePairsDue": 4}\
@@ -41,6 +41,7 @@ class PodNodesTest {
         assertThat(report.clusterId()).isEqualTo("uid");
         assertThat(report.epoch()).isEqualTo(new RingEpoch(3));
         assertThat(report.ringHash()).isEqualTo("abc");
+        assertThat(report.commit()).isEqualTo("0123abcd");
         assertThat(report.hintedBytes()).hasValue(5);
         assertThat(report.treePairsDue()).hasValue(4);
         assertThat(report.unreachable()).hasToString("[00000000000000070000000000000002]");
@@ -51,7 +52,7 @@ class PodNodesTest {
         String brief = """
                 {"storeId": "00000000000000070000000000000001", "clusterId": "uid", "epoch": 3, "ringHash": "abc",
                  "version": "1", "unreachable": ["00000000000000070000000000000002"], "hintedBytes": 5,
-                 "treePairsDue": 4}""";
+                 "commit": "0123abcd", "treePairsDue": 4}""";
 
         assertThat(report(brief)).isPresent().isEqualTo(report(FULL));
     }

@@ -268,6 +268,7 @@ public final class FakeNodes implements Nodes {
                             disk.ring().map(RingState::epoch).orElse(RingEpoch.NONE),
                             disk.ring().map(ring -> ring.hash().toString()).orElse(""),
                             "1",
+                            "0123abcd",
                             OptionalLong.of(0),
                             withNeededHints.contains(disk.diskId()),
                             OptionalLong.of(0),

@@ -76,6 +76,22 @@ public final class Scene {
         return scene;
     }
 
+    /** Returns a scene whose ring has so many members with ready pods. The first three own all partitions. */
+    public static Scene withMembers(int count) {
+        Scene scene = serving();
+        RingState small = scene.ring();
+        List<Member> members = new ArrayList<>(small.members().values());
+        for (int i = members.size(); i < count; i++) {
+            members.add(Member.joining(diskOf(i), node(i), "zone-0", 100, new Endpoint(node(i), 8443, 7000)));
+        }
+        RingState ring = new RingState(CLUSTER, small.epoch(), 3, members, small.placements(), Set.of());
+        scene.recorded(ring).pools.put("std", new PoolState(count, TEMPLATE, true, Optional.empty()));
+        for (int i = 0; i < count; i++) {
+            scene.pod(i, TEMPLATE, true).report(i, Optional.of(ring));
+        }
+        return scene;
+    }
+
     public static String node(int ordinal) {
         return "cart-std-" + ordinal;
     }
@@ -315,6 +331,7 @@ public final class Scene {
                     epoch,
                     ring.map(held -> held.hash().toString()).orElse(""),
                     "1",
+                    isOfFirstVersion ? "" : "0123abcd",
                     hintedBytes,
                     false,
                     treePairsDue,

@@ -1,5 +1,6 @@
 package dev.stator.node.http.admin;
 
+import dev.stator.node.build.Build;
 import dev.stator.node.http.RingResource;
 import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.NodeStatus;
@@ -55,6 +56,7 @@ record StatusPage(NodeStatus now, Path data, String version) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("name", now.name());
         body.put("version", version);
+        body.put("commit", Build.COMMIT);
         body.put("storeId", now.diskId().toString());
         body.put("clusterId", now.clusterId());
         body.put("incarnation", String.format("%016x", now.incarnation()));

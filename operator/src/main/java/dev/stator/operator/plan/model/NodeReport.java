@@ -16,6 +16,7 @@ import java.util.Set;
  *
  * @param epoch of the ring that the node holds; 0 if it holds none
  * @param ringHash of that ring; an empty text if there is none
+ * @param commit of its build; an empty text for b46ec85 and earlier releases
  * @param hintedBytes the size of its hints for other nodes
  * @param holdsNeededHints whether an acknowledged write may rest on one of them
  * @param treePairsDue the comparisons with other owners that it still has to make
@@ -32,6 +33,7 @@ public record NodeReport(
         RingEpoch epoch,
         String ringHash,
         String version,
+        String commit,
         OptionalLong hintedBytes,
         boolean holdsNeededHints,
         OptionalLong treePairsDue,

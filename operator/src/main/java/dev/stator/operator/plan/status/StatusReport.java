@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,8 @@ public final class StatusReport {
                 replication.factor() + "/" + replication.readQuorum() + "/" + replication.writeQuorum(),
                 plan.sizes().values().stream().mapToInt(Integer::intValue).sum(),
                 (int) seen.pods().values().stream().filter(NodePod::isReady).count(),
-                version(seen),
+                reported(seen, NodeReport::version),
+                reported(seen, report -> report.commit().isEmpty() ? "unknown" : report.commit()),
                 restarted(store, plan, ready),
                 seen.ring().map(ring -> ring(ring, live.orElseThrow())).orElse(null),
                 operation(store, seen, plan, ready, now),
@@ -122,14 +124,14 @@ public final class StatusReport {
                 .toList();
     }
 
-    /** Returns the version that all nodes report, or all versions while they differ. */
-    private static @Nullable String version(Observed seen) {
-        TreeSet<String> versions = new TreeSet<>();
+    /** Returns the text that all nodes report, or all texts while they differ. */
+    private static @Nullable String reported(Observed seen, Function<NodeReport, String> part) {
+        TreeSet<String> texts = new TreeSet<>();
         seen.reports().values().stream()
-                .map(NodeReport::version)
-                .filter(version -> !version.isEmpty())
-                .forEach(versions::add);
-        return versions.isEmpty() ? null : String.join(", ", versions);
+                .map(part)
+                .filter(text -> !text.isEmpty())
+                .forEach(texts::add);
+        return texts.isEmpty() ? null : String.join(", ", texts);
     }
 
     /** An annotation changes no generation, so Ready alone cannot show whether the operator has seen it. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,25 @@ class StatusReportTest {
                 .extracting(member -> member.name())
                 .containsExactly(Scene.node(0), Scene.node(1), Scene.node(2));
         assertThat(status.conditions()).allMatch(condition -> condition.getObservedGeneration() == 7);
+    }
+
+    @Test
+    void commitsAreListedWhileTheyDiffer() {
+        assertThat(status(Scene.serving()).commit()).isEqualTo("0123abcd");
+        assertThat(status(Scene.serving().ofFirstVersion(1)).commit()).isEqualTo("0123abcd, unknown");
+    }
+
+    @Test
+    void largeStoreListsItsImpairedMembersAndThenTheFirstOthers() {
+        Scene scene = Scene.withMembers(250).noPod(230).silent(230).quarantine(249);
+
+        KeyValueStoreStatus status = report(Scene.cart(250, 100), scene.seen(), CERTIFICATE_END);
+
+        assertThat(status.members())
+                .extracting(member -> member.name())
+                .containsExactlyElementsOf(IntStream.concat(IntStream.range(0, 198), IntStream.of(230, 249))
+                        .mapToObj(Scene::node)
+                        .toList());
     }
 
     @Test

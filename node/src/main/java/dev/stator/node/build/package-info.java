@@ -1,0 +1,3 @@
+/** Tells from which version and commit the program was built. */
+@org.jspecify.annotations.NullMarked
+package dev.stator.node.build;
