@@ -50,6 +50,16 @@ record ObjectFields(Map<String, Instant> expires) {
         return new ObjectFields(expires);
     }
 
+    /** Returns when the object expires with its last field; empty if it has none, or one that never expires. */
+    Optional<Instant> lastExpiry(byte[] object) {
+        return expires.isEmpty()
+                ? Optional.empty()
+                : valuesOf(object).keySet().stream()
+                        .map(this::end)
+                        .max(Instant::compareTo)
+                        .filter(last -> last.isBefore(Instant.MAX));
+    }
+
     /** Returns the body of the patch that writes the object, with the object's bytes as they are. */
     byte[] patch(byte[] object) {
         ByteArrayOutputStream body = new ByteArrayOutputStream(object.length + 64);

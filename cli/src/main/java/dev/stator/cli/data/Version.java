@@ -59,7 +59,8 @@ record Version(
         if (!contentType.equals(BYTES) && !contentType.equals(JSON)) {
             throw new IllegalArgumentException("with 'fields', 'contentType' must be " + JSON + " or absent");
         }
-        return new Version(value, JSON, modified, expires, Optional.of(ObjectFields.of(value, fieldExpires, expires)));
+        ObjectFields object = ObjectFields.of(value, fieldExpires, expires);
+        return new Version(value, JSON, modified, expires.or(() -> object.lastExpiry(value)), Optional.of(object));
     }
 
     Version with(ObjectFields stored) {

@@ -92,6 +92,19 @@ class StoredKeyTest {
     }
 
     @Test
+    void objectExpiresWithItsLastField() {
+        Instant last = Instant.ofEpochSecond(900);
+        Version file = json("{\"jam\":1,\"tea\":2}").asFields(Map.of("jam", last, "tea", last.minusSeconds(60)));
+        Version shown = new Version(file.value(), file.contentType(), Optional.empty(), Optional.of(last))
+                .with(file.fields().orElseThrow());
+
+        assertThat(new StoredKey(List.of(shown), new Context("seen"), true)
+                        .importing(List.of(file), true, Instant.EPOCH))
+                .isEqualTo(KeyResult.Done.SAME);
+        assertThat(file.asPlain(Instant.EPOCH).expires()).contains(last);
+    }
+
+    @Test
     void equalJsonOfAnUnknownKindIsWrittenOnlyToReplaceIt() {
         StoredKey stored = new StoredKey(carts("plain"), new Context("seen"), false);
 
