@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * of a thousand pods. {@link Absences} decides which pods may go, as it does for a drain.
  *
  * <ol>
- *   <li>A pool's template is proven once one of its pods is ready. Outdated pods of such a pool that are not ready are
- *       replaced first.
+ *   <li>A pool's template is proven once one of its pods is ready and not impaired. Outdated pods of such a pool that
+ *       are not ready are replaced first.
  *   <li>In any other pool, one pod that serves goes alone, and the pool waits for it. An unready pod would not show
  *       whether the template works, so it goes first only if no other pod may.
  *   <li>The next group has pods that share no partition with an impaired member, and take part in no move. Together
@@ -43,8 +43,17 @@ record ImpairedRollout(Observed seen, Absences absences, Map<String, String> tem
                 && obstacle(seen, absences).isPresent();
     }
 
-    /** Returns whether the store is large, and few of its members are impaired. */
-    static boolean areFew(Observed seen, Absences absences) {
+    /** Returns whether the store is large, few of its members are impaired, and none of these merely restarts. */
+    static boolean areFewBroken(Observed seen, Absences absences) {
+        return areFew(seen, absences)
+                && absences.impaired().stream()
+                        .allMatch(node -> Optional.ofNullable(seen.pods().get(node))
+                                .filter(pod -> !pod.isRestarting()
+                                        && !seen.budget().evicted().contains(node))
+                                .isPresent());
+    }
+
+    private static boolean areFew(Observed seen, Absences absences) {
         return seen.ring()
                 .filter(ring ->
                         RestartGroup.mayBeginBeside(ring, absences.impaired().size()))
@@ -58,7 +67,9 @@ record ImpairedRollout(Observed seen, Absences absences, Map<String, String> tem
     /** @param outdated the most urgent first */
     RolloutDecision decide(List<NodePod> outdated) {
         RingState ring = seen.ring().orElseThrow();
-        List<NodePod> updated = RolloutDecision.updated(seen, templates).toList();
+        List<NodePod> updated = RolloutDecision.updated(seen, templates)
+                .filter(pod -> !absences.impaired().contains(pod.name()))
+                .toList();
         Set<String> proven = updated.stream().map(NodePod::pool).collect(Collectors.toSet());
         Set<String> waiting = absences.impaired().stream()
                 .filter(this::mayBeFirstOfTemplate)
@@ -87,7 +98,9 @@ record ImpairedRollout(Observed seen, Absences absences, Map<String, String> tem
         } else if (!unready.isEmpty()) {
             return new Replace(unready.subList(0, 1), left, progress);
         }
-        boolean isWorking = updated.size() >= RestartGroup.podsMax(ring) && proven.containsAll(waiting);
+        boolean isWorking = updated.size() >= RestartGroup.podsMax(ring)
+                && proven.containsAll(waiting)
+                && areFewBroken(seen, absences);
         return new Wait(
                 obstacle(seen, absences).orElseThrow(), progress, isWorking ? Meanwhile.END_TURN : Meanwhile.NOTHING);
     }

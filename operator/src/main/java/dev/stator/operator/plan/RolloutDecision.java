@@ -1,6 +1,7 @@
 package dev.stator.operator.plan;
 
 import dev.stator.operator.plan.absence.Absences;
+import dev.stator.operator.plan.absence.Impairment;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
@@ -13,6 +14,7 @@ import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
  *       is cordoned, since only that pod holds up the drain.
  *   <li>Other outdated pods are replaced only when {@link Absences} finds the store whole and its budget is open, the
  *       ring is stable, and every member reports that ring. The highest ordinal is the first, as with Kubernetes.
+ *   <li>If only outdated pods that are silent or cut off are in the way, these are replaced where the budget allows it,
+ *       since their template may be the cause.
  *   <li>The first pod of a pool goes alone, so a template whose pods do not start costs one node.
  *   <li>Nodes that are not in the ring hold no data, so the others do not wait for them. Nor do they wait for a lost
  *       disk while nodes of the first version run: these cannot replace it before they are upgraded.
@@ -137,17 +141,22 @@ public sealed interface RolloutDecision {
                 outdated.stream().filter(holdsUpDrain.negate()).findFirst().orElse(outdated.get(0));
         String progress = progress(seen, templates);
         Optional<Hold> hold = LeavingVolumes.hold(seen).or(() -> notInForce(seen, templates));
+        Optional<RolloutDecision> unreachable = hold.isPresent()
+                ? Optional.empty()
+                : unreachable(outdated, absences).map(pod -> new Replace(List.of(pod), outdated.size(), progress));
         if (hold.isEmpty() && ImpairedRollout.applies(seen, absences)) {
             List<NodePod> movable =
                     outdated.stream().filter(holdsUpDrain.negate()).toList();
-            return new ImpairedRollout(seen, absences, templates, progress, outdated.size()).decide(movable);
+            RolloutDecision beside =
+                    new ImpairedRollout(seen, absences, templates, progress, outdated.size()).decide(movable);
+            return beside instanceof Wait && !beside.isEvicting() ? unreachable.orElse(beside) : beside;
         }
         hold = hold.or(() -> missingOrLeaving(seen, templates));
         if (hold.isEmpty() && (next.isReady() || holdsUpDrain.test(next))) {
             hold = disturbed(seen, absences);
         }
         if (hold.isPresent()) {
-            return new Wait(hold.get(), progress);
+            return unreachable.orElse(new Wait(hold.get(), progress));
         }
         Set<String> provenPools = updated(seen, templates).map(NodePod::pool).collect(Collectors.toSet());
         List<NodePod> alike = outdated.stream()
@@ -159,6 +168,19 @@ public sealed interface RolloutDecision {
                 .map(ring -> RestartGroup.of(ring, alike, RestartGroup.podsMax(ring)))
                 .orElse(List.of(next));
         return new Replace(group, outdated.size(), progress);
+    }
+
+    /** Returns a pod that may be evicted, if all impaired members are ready, outdated, and silent or cut off. */
+    private static Optional<NodePod> unreachable(List<NodePod> outdated, Absences absences) {
+        Set<String> names = new HashSet<>(absences.with(Impairment.SILENT));
+        names.addAll(absences.with(Impairment.CUT_OFF));
+        List<NodePod> pods =
+                outdated.stream().filter(pod -> names.contains(pod.name())).toList();
+        if (pods.isEmpty() || pods.size() < absences.impaired().size()) {
+            return Optional.empty();
+        }
+        Set<String> exempt = absences.budget().exempt();
+        return pods.stream().filter(pod -> exempt.contains(pod.name())).findFirst();
     }
 
     /** Returns the ready pods of the newest templates. */

@@ -133,7 +133,7 @@ public record StorePlan(
     /** Returns whether the newest template has shown that it works, and no pod of the store is being replaced. */
     public boolean endsUpgradeTurn(Observed seen) {
         return rollout instanceof RolloutDecision.Done
-                        && (seen.areMembersReady() || ImpairedRollout.areFew(seen, absences))
+                        && (seen.areMembersReady() || ImpairedRollout.areFewBroken(seen, absences))
                 || rollout.does(RolloutDecision.Meanwhile.END_TURN);
     }
 

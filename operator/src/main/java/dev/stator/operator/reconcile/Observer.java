@@ -19,6 +19,7 @@ import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,6 +35,9 @@ import java.util.stream.Collectors;
 
 /** Reads the state of a store: its StatefulSets, pods, volumes and ring, and the reports of its nodes. */
 record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers heard, Instant now) {
+    /** A younger pod may still be starting. The clock of the API server may also be ahead by so much. */
+    private static final Duration START_MAX = Duration.ofMinutes(5);
+
     /**
      * @param recorded the ring in the ConfigMap
      * @param statefulSets by pool
@@ -106,12 +110,19 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
         Optional<Instant> endsBy =
                 Optional.ofNullable(pod.getMetadata().getDeletionTimestamp()).map(Instant::parse);
         Optional<String> host = Optional.ofNullable(pod.getSpec().getNodeName());
+        boolean isStarting = !isReady
+                && Optional.ofNullable(pod.getMetadata().getCreationTimestamp())
+                        .map(created ->
+                                Duration.between(Instant.parse(created), now).abs())
+                        .filter(age -> age.compareTo(START_MAX) < 0)
+                        .isPresent();
         return new NodePod(
                 pod.getMetadata().getName(),
                 Objects.requireNonNullElse(pod.getMetadata().getLabels().get(Names.POOL), ""),
                 pod.getMetadata().getUid(),
                 annotations.getOrDefault(Names.TEMPLATE, ""),
                 isReady && endsBy.isEmpty(),
+                endsBy.map(now::isBefore).orElse(isStarting),
                 endsBy,
                 host,
                 PodTrouble.of(pod, isReady ? Optional.empty() : hosts.hostOf(pod), isHeard));

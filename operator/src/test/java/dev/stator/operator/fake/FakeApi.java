@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -107,6 +108,14 @@ final class FakeApi extends KubernetesCrudDispatcher {
     public long requestResourceVersion() {
         version = super.requestResourceVersion();
         return version;
+    }
+
+    /** Changes the creation time of a pod, which is otherwise that of the real clock. */
+    void createdAt(String pod, Instant time) {
+        map.replaceAll((key, text) -> read(text).path("kind").asText().equals("Pod")
+                        && read(text).at("/metadata/name").asText().equals(pod)
+                ? text.replace(read(text).at("/metadata/creationTimestamp").asText(), time.toString())
+                : text);
     }
 
     /** Returns whether a test has told the API to refuse requests. */

@@ -344,6 +344,11 @@ public final class FakeCluster implements AutoCloseable {
         api.keepPods(keeps);
     }
 
+    /** Dates the creation of a pod to {@link #now}. Other pods count as old. */
+    public void isNew(String pod) {
+        api.createdAt(pod, now);
+    }
+
     public Instant now() {
         return now;
     }

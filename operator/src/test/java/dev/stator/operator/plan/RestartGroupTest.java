@@ -143,6 +143,7 @@ class RestartGroupTest {
                         "uid-" + node,
                         "old",
                         true,
+                        false,
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()))

@@ -62,6 +62,18 @@ class RolloutDecisionTest {
     }
 
     @Test
+    void silentPodIsReplacedSoThatItsTemplateCanBeCorrected() {
+        Scene scene = Scene.serving().pod(2, "old", true).pod(1, "bad", true).silent(1);
+
+        assertThat(((RolloutDecision.Replace) scene.decideRollout()).pods())
+                .extracting(pod -> pod.name())
+                .containsExactly(Scene.node(1));
+        assertThat(waitsBecause(scene.silent(2)))
+                .as("with a second silent owner")
+                .isEqualTo("NodesSilent");
+    }
+
+    @Test
     void rolloutWaitsForANodeWithAnotherRingOrDisk() {
         Scene scene = Scene.serving().pod(0, "old", true);
 

@@ -150,6 +150,7 @@ public final class Scene {
                         "uid-" + ordinal,
                         template,
                         isReady,
+                        false,
                         endsBy,
                         Optional.of("host-" + ordinal),
                         Optional.empty()));

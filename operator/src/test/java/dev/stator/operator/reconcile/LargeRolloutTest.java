@@ -8,6 +8,7 @@ import dev.stator.operator.fake.FakeHosts;
 import dev.stator.operator.fake.FakeOperator;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -70,6 +71,42 @@ class LargeRolloutTest {
     }
 
     @Test
+    void templateWhosePodsAreSilentCostsOneNodeAndCanBeTakenBack() {
+        cluster.nodes().answersAgain();
+        cluster.apply(CART.replace("replicas: 3", "replicas: 40"));
+        cluster.settle();
+        cluster.rest();
+
+        for (int pass = 0; pass < 10; pass++) {
+            upgraded.reconcile(cluster.store());
+            cluster.settle();
+            cluster.pods().stream().filter(pod -> !outdated().contains(pod)).forEach(cluster.nodes()::isSilent);
+        }
+        assertThat(outdated()).hasSize(39);
+
+        work(cluster.operator());
+
+        assertThat(outdated()).hasSize(40);
+        assertThat(checker.violations()).isEmpty();
+    }
+
+    @Test
+    void storeKeepsItsTurnWhileItsPodMayStillBeStarting() {
+        for (int pass = 0; pass < 10 && outdated().contains(BROKEN); pass++) {
+            upgraded.reconcile(cluster.store());
+            cluster.settle();
+        }
+        cluster.isNew(BROKEN);
+
+        work();
+        assertThat(UpgradeTurns.has(cluster.store())).isTrue();
+
+        cluster.pass(Duration.ofMinutes(6));
+        work(cluster.operatorOf(NEW));
+        assertThat(UpgradeTurns.has(cluster.store())).isFalse();
+    }
+
+    @Test
     void refusedEvictionLeavesTheBudgetToDrains() {
         List<String> evictable = cluster.evictable();
         cluster.pods().forEach(pod -> cluster.answer("/api/v1/namespaces/shop/pods/" + pod + "/eviction", 429));
@@ -97,10 +134,14 @@ class LargeRolloutTest {
     }
 
     private void work() {
+        work(upgraded);
+    }
+
+    private void work(FakeOperator operator) {
         FakeCluster.Moment before;
         do {
             before = cluster.moment();
-            upgraded.reconcile(cluster.store());
+            operator.reconcile(cluster.store());
             cluster.settle();
         } while (!cluster.moment().equals(before));
     }

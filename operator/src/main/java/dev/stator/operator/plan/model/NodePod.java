@@ -7,6 +7,7 @@ import java.util.Optional;
  * A pod of the store.
  *
  * @param templateHash the hash of the template that the pod was made from
+ * @param isRestarting whether it is within the time that a pod may take to end, or to become ready for the first time
  * @param endsBy when the pod has to have ended, if it was told to
  * @param trouble the reason why the pod does not run, in Kubernetes' words, if known
  */
@@ -16,6 +17,7 @@ public record NodePod(
         String uid,
         String templateHash,
         boolean isReady,
+        boolean isRestarting,
         Optional<Instant> endsBy,
         Optional<String> host,
         Optional<String> trouble) {
