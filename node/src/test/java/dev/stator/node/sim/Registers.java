@@ -136,7 +136,7 @@ final class Registers implements Checker {
 
     private void checkReplaced(Acked one, KeyState last) {
         for (Version version : last.live()) {
-            UserWrite write = registry.authorOf(version.sibling()).orElse(null);
+            UserWrite write = registry.originOf(version.sibling()).orElse(null);
             if (write != null
                     && write != one.operation().write()
                     && write.tries().stream()

@@ -34,6 +34,7 @@ final class VersionRegistry implements Checker {
     private final Map<Key, Map<Dot, Made>> made = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> deletes = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> expiring = new HashMap<>();
+    private final Map<WriteIdentity, UserWrite> expiredByTombstone = new HashMap<>();
     private int order;
     private BiConsumer<Made, KeyState> onMade = (version, state) -> {};
 
@@ -92,6 +93,7 @@ final class VersionRegistry implements Checker {
                     && value.sibling().expires() <= node.clock().wall().millis()) {
                 Optional<CausalContext> seen = Optional.of(new CausalContext(DottedSet.of(value.dot()), List.of()));
                 deletes.put(identity, new UserWrite(-1, ClientWrite.delete(key, "expiry", seen, Condition.NONE)));
+                authorOf(value.sibling()).ifPresent(put -> expiredByTombstone.put(identity, put));
             }
         }
     }
@@ -126,6 +128,11 @@ final class VersionRegistry implements Checker {
     /** Returns the versions of a key by dot, in the order in which they were made. */
     Map<Dot, Made> of(Key key) {
         return made.computeIfAbsent(key, any -> new LinkedHashMap<>());
+    }
+
+    /** Returns the write that a user has sent. For the tombstone of an expired value, that is the value's put. */
+    Optional<UserWrite> originOf(Sibling sibling) {
+        return Optional.ofNullable(expiredByTombstone.get(sibling.identity())).or(() -> authorOf(sibling));
     }
 
     Optional<UserWrite> authorOf(Sibling sibling) {
