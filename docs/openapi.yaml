@@ -839,7 +839,7 @@ components:
       in: header
       description: |
         The value expires at this time, within the next ten years. The time is RFC 3339 with a zone, an HTTP date, or
-        seconds or milliseconds since 1970. `Stator-Ttl` takes precedence.
+        seconds or milliseconds since 1970. `Stator-Ttl` takes precedence, except in the writes of an import.
       schema: {type: string, minLength: 1}
     TtlOfTouch:
       name: Stator-Ttl

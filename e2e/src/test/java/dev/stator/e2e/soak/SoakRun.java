@@ -129,7 +129,7 @@ final class SoakRun extends WorkDirectory {
         });
     }
 
-    /** The overwrites leave more garbage than a node tolerates, so its files are level before the clients begin. */
+    /** The overwrites leave garbage, which would otherwise grow throughout the run. */
     private void load() throws IOException, InterruptedException {
         ClientConfig config = stores.main().clientConfig(stores.main().nodes());
         try (StatorClient client = StatorClient.openWithCallbacksOnLoop(config.withTimeout(ClientConfig.TIMEOUT_MAX))) {
