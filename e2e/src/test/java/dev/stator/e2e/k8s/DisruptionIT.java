@@ -33,7 +33,7 @@ class DisruptionIT {
         try (NetworkCut cut = new NetworkCut(installed.machine(), cart, "cart-std-1")) {
             cart.awaitOutOfService("cart-std-1");
 
-            assertThat(cart.awaitMessage("Degraded", "NodesCutOff")).contains("cart-std-1");
+            cart.awaitMessage("Degraded", "NodesCutOff", "cart-std-1");
             assertThat(cart.mayEvict("cart-std-0")).isFalse();
             cart.client().put("beside-a-cut", "tea");
         }

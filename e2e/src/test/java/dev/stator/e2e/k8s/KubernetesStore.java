@@ -99,16 +99,26 @@ final class KubernetesStore {
     JsonNode awaitCondition(String type, String field, String value) {
         return await(type + " with the " + field + " " + value, resource -> {
             JsonNode condition = condition(resource, type);
-            return condition.path(field).asText().equals(value)
-                    && condition.path("observedGeneration").equals(resource.at("/metadata/generation"));
+            return condition.path(field).asText().equals(value) && isCurrent(condition, resource);
         });
     }
 
-    /** Waits until a condition has this reason, and returns its message. */
-    String awaitMessage(String type, String reason) {
-        return condition(awaitCondition(type, "reason", reason), type)
-                .path("message")
-                .asText();
+    /**
+     * Waits until a condition has this reason and a message with this text, and returns the message. An earlier status
+     * may have the same reason and another message.
+     */
+    String awaitMessage(String type, String reason, String text) {
+        JsonNode found = await(type + " with the reason " + reason + " and the text '" + text + "'", resource -> {
+            JsonNode condition = condition(resource, type);
+            return isCurrent(condition, resource)
+                    && condition.path("reason").asText().equals(reason)
+                    && condition.path("message").asText().contains(text);
+        });
+        return condition(found, type).path("message").asText();
+    }
+
+    private static boolean isCurrent(JsonNode condition, JsonNode resource) {
+        return condition.path("observedGeneration").equals(resource.at("/metadata/generation"));
     }
 
     /** Asks Kubernetes whether a drain could evict the pod now. The pod stays. */

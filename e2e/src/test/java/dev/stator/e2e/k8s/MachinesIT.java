@@ -79,7 +79,7 @@ class MachinesIT {
             long begun = System.nanoTime();
             cart.awaitOutOfService(pod);
             assertThat(measured("the pod has left the Service", begun)).isLessThan(Duration.ofSeconds(45));
-            assertThat(cart.awaitMessage("Degraded", "NodesCutOff")).contains(pod);
+            cart.awaitMessage("Degraded", "NodesCutOff", pod);
             assertThat(cart.client().secondsOfRefusal(pod)).isLessThan(1);
 
             List<String> failedBefore = plain.awaitMore().failedAttempts();
@@ -94,7 +94,7 @@ class MachinesIT {
         kubectl.run("-n", "kube-system", "scale", "deployment/coredns", "--replicas=0");
         kubectl.run("-n", "kube-system", "wait", "--for=delete", "pod", "-l", "k8s-app=kube-dns", Kubectl.TIMEOUT);
         kubectl.run("delete", "pod", pod);
-        assertThat(cart.awaitMessage("Degraded", "NodesCutOff")).contains(pod);
+        cart.awaitMessage("Degraded", "NodesCutOff", pod);
         cart.awaitOutOfService(pod);
         assertThat(cart.mayEvict(podsOn("b1").get(0))).isFalse();
         kubectl.run("-n", "kube-system", "scale", "deployment/coredns", "--replicas=1");
@@ -104,7 +104,7 @@ class MachinesIT {
     @Test
     void deadMachineOfTheOperatorIsReplacedWithoutAPersonAndItsZoneIsUsedAgain() {
         startStore(Readme.manifest(), 20);
-        String dead = installed.operatorPods().get(0).at("/spec/nodeName").asText();
+        String dead = machineOfOperator();
         String pod = podsOn(dead).get(0);
 
         machines.destroy(dead);
@@ -112,19 +112,16 @@ class MachinesIT {
         cart.awaitCondition("Degraded", "status", "True");
         assertThat(measured("another operator has reported", begun)).isLessThan(Duration.ofMinutes(2));
         kubectl.run("delete", "node", dead);
-        cart.await("the advice", resource -> KubernetesStore.condition(resource, "Degraded")
-                .path("message")
-                .asText()
-                .contains("its volume is on host " + dead + ", whose Node is deleted"));
-        assertThat(cart.awaitMessage("Degraded", "NodesNotReady")).contains("kubectl delete pvc data-" + pod);
+        cart.awaitMessage("Degraded", "NodesNotReady", "its volume is on host " + dead + ", whose Node is deleted");
+        cart.awaitMessage("Degraded", "NodesNotReady", "kubectl delete pvc data-" + pod);
 
         cart.patch("{replaceLostDisksAfter: 20s}");
         cart.awaitEvents("ReplacingLostDisk", "DiskReplaced");
         cart.awaitReady();
-        assertThat(cart.awaitMessage("SpreadOverZones", "TooFewZones")).contains("1024 partitions");
+        cart.awaitMessage("SpreadOverZones", "TooFewZones", "1024 partitions");
 
         machines.add(dead.charAt(0) + "2");
-        String advice = cart.awaitMessage("SpreadOverZones", "ZoneUnused");
+        String advice = cart.awaitMessage("SpreadOverZones", "ZoneUnused", "replace the disk of");
         String crowded = advice.replaceFirst(".*replace the disk of (\\S+) .*", "$1");
         cart.awaitCondition("EvictionAllowed", "status", "True");
         kubectl.script(Readme.recipe("A lost disk").replace("cart-std-1", crowded));
@@ -135,16 +132,21 @@ class MachinesIT {
     }
 
     @Test
-    void machineWithTwoPodsIsDrainedAndThenANewPoolTakesOverTheData() {
+    void machineWithTwoPodsAndTheOperatorIsDrainedAndThenANewPoolTakesOverTheData() {
         startStore(Readme.manifest().replace("replicas: 3", "replicas: 6, " + KubernetesStore.SMALL_PODS), 20);
-        assertThat(podsOn("a1")).hasSize(2);
+        String drained = machineOfOperator();
+        assertThat(podsOn(drained)).hasSize(2);
 
         long begun = System.nanoTime();
-        machines.drain("a1");
+        machines.drain(drained);
         measured("the drain of two pods has ended", begun);
-        assertThat(cart.awaitMessage("EvictionAllowed", "PodNotReady")).contains("a1, which is cordoned");
-        assertThat(podsOn("b1")).noneMatch(cart::mayEvict);
-        kubectl.run("uncordon", "a1");
+        List<String> others =
+                MACHINES.stream().flatMap(name -> podsOn(name).stream()).toList();
+        assertThat(others).hasSize(4).noneMatch(cart::mayEvict);
+        cart.awaitMessage("EvictionAllowed", "PodNotReady", drained + ", which is cordoned");
+        assertThat(measured("another operator has reported", begun)).isLessThan(Duration.ofMinutes(2));
+        assertThat(others).noneMatch(cart::mayEvict);
+        kubectl.run("uncordon", drained);
         kubectl.script(Readme.ofDrains("Wait for the store"));
 
         machines.add("a2", "b2", "c2");
@@ -172,6 +174,10 @@ class MachinesIT {
     private void assertNothingLost() {
         java.stopAndAssertNothingFailed();
         plain.assertReadable(plain.stop(), cart.client());
+    }
+
+    private String machineOfOperator() {
+        return installed.operatorPods().get(0).at("/spec/nodeName").asText();
     }
 
     private List<String> podsOn(String machine) {

@@ -2,7 +2,6 @@ package dev.stator.e2e.k8s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.testkit.Eventually;
 import java.util.Collections;
 import java.util.stream.Collectors;
@@ -32,10 +31,8 @@ class RollbackIT {
 
         kubectl.run("exec", POD, "--", "sh", "-c", "rm /data/db/*.log");
         kubectl.run("delete", "pod", POD, "--force", "--grace-period=0");
-        JsonNode degraded =
-                KubernetesStore.condition(cart.awaitCondition("Degraded", "reason", "StoreInDoubt"), "Degraded");
-        assertThat(degraded.path("message").asText())
-                .contains(POD + " is quarantined", "kubectl delete pvc data-" + POD);
+        assertThat(cart.awaitMessage("Degraded", "StoreInDoubt", "kubectl delete pvc data-" + POD))
+                .contains(POD + " is quarantined");
         assertThat(cart.isReady(POD)).isFalse();
         cart.awaitEvent("StoreInDoubt", POD + " is quarantined");
         putAll(cart, "second");
