@@ -199,10 +199,7 @@ final class Node {
                 .toCompletableFuture()
                 .get();
         http = new HttpServer(
-                new Listener(
-                        loops,
-                        transport.serverChannel(),
-                        new InetSocketAddress(listeners.bind(), listeners.httpPort())),
+                new Listener(loops, transport.server(), new InetSocketAddress(listeners.bind(), listeners.httpPort())),
                 () -> tls.http().orElseThrow(),
                 kernel,
                 kernel::view,
@@ -211,9 +208,7 @@ final class Node {
                 new HttpServer.Limits(capacity.bodyBytes(), capacity.bodyBytes(), UNREAD_MILLIS));
         admin = new AdminServer(
                 new Listener(
-                        adminLoops,
-                        transport.serverChannel(),
-                        new InetSocketAddress(listeners.bind(), listeners.adminPort())),
+                        adminLoops, transport.server(), new InetSocketAddress(listeners.bind(), listeners.adminPort())),
                 this::status,
                 kernel,
                 store,

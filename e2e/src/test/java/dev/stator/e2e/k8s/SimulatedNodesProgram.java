@@ -182,8 +182,7 @@ final class SimulatedNodesProgram implements RingControl {
                 servers.put(
                         address,
                         new AdminServer(
-                                new Listener(
-                                        adminLoop, transport.serverChannel(), new InetSocketAddress(address, 9090)),
+                                new Listener(adminLoop, transport.server(), new InetSocketAddress(address, 9090)),
                                 () -> status(address),
                                 unused(Gateway.class),
                                 new StoreDescription("cart", settings, 1, 1, "simulated", List::of),

@@ -9,7 +9,6 @@ import dev.stator.node.port.LinkNetwork;
 import dev.stator.node.wire.Names;
 import dev.stator.node.wire.Transport;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -63,10 +62,9 @@ public final class LinkPort implements LinkNetwork, AutoCloseable {
 
     /** Listens at {@code address}; the future ends when the port is bound. */
     public ChannelFuture bind(InetSocketAddress address, LinkInbox inbox) {
-        return new ServerBootstrap()
+        return transport
+                .server()
                 .group(loop)
-                .channel(transport.serverChannel())
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .childHandler(pipeline(serverTls, () -> new InboundLink(() -> targets, inbox)))
                 .bind(address);
     }

@@ -1,6 +1,5 @@
 package dev.stator.node.wire;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -36,7 +35,6 @@ public final class InternodeServer {
     private static final Logger LOG = LoggerFactory.getLogger(InternodeServer.class);
 
     private static final String FRAMES = "stator/1";
-    private static final int BACKLOG = 1024;
     private static final int HTTP_IDLE_SECONDS = 60;
 
     /** How long a close waits for the TLS goodbye: the other side may be dead. */
@@ -52,11 +50,9 @@ public final class InternodeServer {
 
     /** Listens at {@code address}; the future ends when the port is bound. */
     ChannelFuture bind(SocketAddress address, EventLoopGroup loops, Transport transport, Supplier<SslContext> tls) {
-        return new ServerBootstrap()
+        return transport
+                .server()
                 .group(loops)
-                .channel(transport.serverChannel())
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {

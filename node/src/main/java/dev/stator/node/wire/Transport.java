@@ -1,8 +1,11 @@
 package dev.stator.node.wire;
 
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -18,6 +21,9 @@ import java.util.concurrent.ThreadFactory;
 public enum Transport {
     EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class),
     NIO(NioServerSocketChannel.class, NioSocketChannel.class);
+
+    private static final int BACKLOG = 1024;
+    private static final int ACCEPTS_PER_TURN = 16;
 
     private final Class<? extends ServerSocketChannel> serverChannel;
     private final Class<? extends SocketChannel> channel;
@@ -38,8 +44,20 @@ public enum Transport {
         return new MultiThreadIoEventLoopGroup(count, threads, handlers);
     }
 
-    public Class<? extends ServerSocketChannel> serverChannel() {
-        return serverChannel;
+    /**
+     * Returns a new bootstrap for a port. By default, epoll accepts one connection in each turn of the loop: it takes
+     * each accept for a short read. Callers of a busy node would then wait in the backlog for seconds (FAILURES 174).
+     */
+    public ServerBootstrap server() {
+        return new ServerBootstrap()
+                .channel(serverChannel)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new ServerChannelRecvByteBufAllocator()
+                                .respectMaybeMoreData(false)
+                                .maxMessagesPerRead(ACCEPTS_PER_TURN));
     }
 
     public Class<? extends SocketChannel> channel() {

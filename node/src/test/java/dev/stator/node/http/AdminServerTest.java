@@ -22,12 +22,12 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.node.view.Standing;
+import dev.stator.node.wire.Transport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.prometheus.client.CollectorRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,10 +69,7 @@ class AdminServerTest {
     @BeforeEach
     void open() throws Exception {
         server = new AdminServer(
-                new Listener(
-                        loops,
-                        NioServerSocketChannel.class,
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                new Listener(loops, Transport.NIO.server(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 () -> status,
                 gateway,
                 new StoreDescription(

@@ -15,6 +15,7 @@ import dev.stator.node.tls.TestAuthority;
 import dev.stator.node.tls.TlsContexts;
 import dev.stator.node.version.ContextToken;
 import dev.stator.node.view.ClusterView;
+import dev.stator.node.wire.Transport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
@@ -25,7 +26,6 @@ import dev.stator.ring.RingState;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,10 +69,7 @@ final class TestServers {
         trust = TestAuthority.anonymous(files);
         TlsContexts tls = new TlsContexts(Optional.of(files), files);
         server = new HttpServer(
-                new Listener(
-                        loops,
-                        NioServerSocketChannel.class,
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                new Listener(loops, Transport.NIO.server(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                 () -> tls.http().orElseThrow(),
                 new Current(),
                 () -> view,

@@ -5,22 +5,18 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/** Where a server listens, and on which loops. */
-public record Listener(EventLoopGroup loops, Class<? extends ServerChannel> channelType, InetSocketAddress address) {
+/** Where a server listens, on which loops, and with which kind of sockets. */
+public record Listener(EventLoopGroup loops, ServerBootstrap server, InetSocketAddress address) {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 * 1024, 1 << 20);
 
     /** Blocks until the port is bound. {@code accepted} builds the pipeline of each connection. */
     public Channel bind(Consumer<Channel> accepted) throws InterruptedException {
-        return new ServerBootstrap()
+        return server.clone()
                 .group(loops)
-                .channel(channelType)
-                .option(ChannelOption.SO_BACKLOG, 1024)
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
                 .childHandler(each(accepted))
