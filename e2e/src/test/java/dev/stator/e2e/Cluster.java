@@ -360,6 +360,20 @@ public final class Cluster implements AutoCloseable {
                 .until(this::isFullyReplicated);
     }
 
+    /** Waits until no node reports another as unreachable, as the operator does before it restarts the next pod. */
+    void awaitConnections() {
+        for (Node node : nodes()) {
+            Eventually.await("the connections of " + node.name())
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(250))
+                    .until(
+                            () -> JSON.readTree(
+                                            admin(node, "/status?brief=true").orElse("{}"))
+                                    .path("unreachable"),
+                            unreachable -> unreachable.isArray() && unreachable.isEmpty());
+        }
+    }
+
     /** Waits until a node has told the others how many writes it has synced. At rest, its messages are gossip. */
     void awaitGossipOf(int index) {
         double before = metric(index, "stator_internode_total", "message_received");

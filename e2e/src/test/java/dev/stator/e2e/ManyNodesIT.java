@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Thirty nodes serve while one after the other is killed, suspended or stopped. */
+/**
+ * Thirty nodes serve while one after the other is killed, suspended or stopped. A fault lasts until all nodes are
+ * connected again: on two cores, the TLS handshakes of a node go on for seconds after it is ready.
+ */
 @Tag("long")
 @Tag("alone")
 class ManyNodesIT {
@@ -27,7 +30,7 @@ class ManyNodesIT {
             warmUp(crowd);
 
             crowd.start(tally);
-            new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeFor(120);
+            new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeFor(120, cluster::awaitConnections);
             crowd.stop();
             System.out.printf("30 nodes: %s, p99 %.0f ms%n", tally, tally.p99Millis());
             cluster.awaitFullReplication(600);

@@ -39,9 +39,16 @@ final class Nemesis {
 
     /** Injects one fault after another until this time has passed. Each kind occurs at least once. */
     void strikeFor(long seconds) throws InterruptedException {
+        strikeFor(seconds, () -> {});
+    }
+
+    /** @param awaitRecovery runs after each fault, once its node is ready */
+    void strikeFor(long seconds, Runnable awaitRecovery) throws InterruptedException {
         long end = System.nanoTime() + seconds * 1_000_000_000;
         while (next < kinds.size() || System.nanoTime() < end) {
             strike();
+            awaitRecovery.run();
+            Thread.sleep(CALM_MILLIS);
         }
     }
 
@@ -78,7 +85,6 @@ final class Nemesis {
         }
         Eventually.await("readiness of node " + node + " after " + kind).until(() -> cluster.isReady(node));
         tell("the node is ready again");
-        Thread.sleep(CALM_MILLIS);
     }
 
     private void tell(String what) {
