@@ -360,7 +360,7 @@ public final class Cluster implements AutoCloseable {
                 .until(this::isFullyReplicated);
     }
 
-    /** Waits until no node reports another as unreachable, as the operator does before it restarts the next pod. */
+    /** Waits until no node reports another as unreachable. */
     void awaitConnections() {
         for (Node node : nodes()) {
             Eventually.await("the connections of " + node.name())

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ManyNodesIT {
     private static final int WARM_UP_ROUNDS = 4;
     private static final int OPERATIONS_PER_ROUND = 500;
+    private static final int FAULTS_PER_KIND = 4;
 
     @Test
     void faultsOfSingleNodesLoseAndRefuseNoWrite(@TempDir Path directory) throws Exception {
@@ -30,7 +31,7 @@ class ManyNodesIT {
             warmUp(crowd);
 
             crowd.start(tally);
-            new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeFor(120, cluster::awaitConnections);
+            new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeWithEachKind(FAULTS_PER_KIND);
             crowd.stop();
             System.out.printf("30 nodes: %s, p99 %.0f ms%n", tally, tally.p99Millis());
             cluster.awaitFullReplication(600);

@@ -39,15 +39,18 @@ final class Nemesis {
 
     /** Injects one fault after another until this time has passed. Each kind occurs at least once. */
     void strikeFor(long seconds) throws InterruptedException {
-        strikeFor(seconds, () -> {});
-    }
-
-    /** @param awaitRecovery runs after each fault, once its node is ready */
-    void strikeFor(long seconds, Runnable awaitRecovery) throws InterruptedException {
         long end = System.nanoTime() + seconds * 1_000_000_000;
         while (next < kinds.size() || System.nanoTime() < end) {
             strike();
-            awaitRecovery.run();
+            Thread.sleep(CALM_MILLIS);
+        }
+    }
+
+    /** Injects each kind of fault this many times. After each fault, it waits until all nodes are connected. */
+    void strikeWithEachKind(int times) throws InterruptedException {
+        for (int fault = 0; fault < times * kinds.size(); fault++) {
+            strike();
+            cluster.awaitConnections();
             Thread.sleep(CALM_MILLIS);
         }
     }
