@@ -1,11 +1,13 @@
 package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.stator.operator.desired.DisruptionBudget;
 import dev.stator.operator.desired.RingDocument;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -29,6 +32,7 @@ final class SimulatedStore implements AutoCloseable {
     private final Kubectl kubectl;
     private final SimulatedPods pods;
     private final SharedIndexInformer<ConfigMap> ringHead;
+    private final SharedIndexInformer<PodDisruptionBudget> budget;
     private @Nullable RingState ring;
 
     SimulatedStore(Machine machine, KubernetesClient client, SimulatedHosts hosts, int size) throws IOException {
@@ -50,6 +54,11 @@ final class SimulatedStore implements AutoCloseable {
         ringHead = client.configMaps()
                 .inNamespace(kubectl.namespace())
                 .withName("cart-ring")
+                .inform();
+        budget = client.policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(kubectl.namespace())
                 .inform();
     }
 
@@ -140,9 +149,15 @@ final class SimulatedStore implements AutoCloseable {
         kubectl.run("delete", "namespace", kubectl.namespace(), Kubectl.TIMEOUT);
     }
 
+    /** Returns the pods that the budget does not select. */
+    Set<String> exemptPods() {
+        return DisruptionBudget.read(budget.getStore().list().get(0)).budget().exempt();
+    }
+
     @Override
     public void close() {
         pods.close();
         ringHead.close();
+        budget.close();
     }
 }

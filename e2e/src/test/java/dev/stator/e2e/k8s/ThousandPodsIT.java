@@ -57,7 +57,7 @@ class ThousandPodsIT {
     private static final int PASSES = 8;
 
     private final Random random = new Random(1);
-    private final ScheduledExecutorService background = Executors.newScheduledThreadPool(3);
+    private final ScheduledExecutorService background = Executors.newScheduledThreadPool(4);
     private final List<Future<?>> repeated = new ArrayList<>();
     private final AtomicLong slowestReactionNanos = new AtomicLong();
     private final AtomicLong workingSetBytesMax = new AtomicLong();
@@ -102,8 +102,9 @@ class ThousandPodsIT {
         int size = SIZES.get(SIZES.size() - 1);
         SimulatedStore store = create(size);
         costs.add(measurePass(store, size));
-        EvictionWatch evictions = new EvictionWatch(store::ring);
+        EvictionWatch evictions = closedLater(new EvictionWatch(store::ring));
         store.pods().informer().addEventHandler(evictions);
+        repeat(1, () -> evictions.logLagOf(store::exemptPods));
         watchSmallStore();
         disturb(store);
 
