@@ -81,9 +81,12 @@ public final class StoreApi {
     /**
      * Does {@link #apply} for the budget. The status of a large store's budget changes during most passes, whenever a
      * pod starts or stops. That is a conflict only in an open budget, where it may record an eviction.
+     *
+     * @return the version that the budget has now
      */
-    public boolean applyBudget(PodDisruptionBudget wanted, Optional<PodDisruptionBudget> read) {
-        return apply(wanted, read.map(live -> Merge.isAsWanted(live, wanted) ? live : withLatestStatus(live)));
+    public PodDisruptionBudget applyBudget(PodDisruptionBudget wanted, Optional<PodDisruptionBudget> read) {
+        return (PodDisruptionBudget)
+                write(wanted, read.map(live -> Merge.isAsWanted(live, wanted) ? live : withLatestStatus(live)));
     }
 
     private PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
@@ -327,16 +330,20 @@ public final class StoreApi {
      * @return whether the object was created
      */
     public boolean apply(HasMetadata wanted, Optional<? extends HasMetadata> live) {
-        if (live.isEmpty()) {
-            client.resource(Merge.stamped(wanted)).create(); // a conflict if another client has created it
-            logWrite("made", wanted);
-            return true;
+        write(wanted, live);
+        return live.isEmpty();
+    }
+
+    /** Returns the version that the object has now; a conflict if another client has created or changed it. */
+    private HasMetadata write(HasMetadata wanted, Optional<? extends HasMetadata> live) {
+        if (live.isPresent() && Merge.isAsWanted(live.get(), wanted)) {
+            return live.get();
         }
-        if (!Merge.isAsWanted(live.get(), wanted)) {
-            client.resource(Merge.merged(live.get(), wanted)).update(); // a conflict if the object has changed
-            logWrite("changed", wanted);
-        }
-        return false;
+        HasMetadata written = live.isEmpty()
+                ? client.resource(Merge.stamped(wanted)).create()
+                : client.resource(Merge.merged(live.get(), wanted)).update();
+        logWrite(live.isEmpty() ? "made" : "changed", wanted);
+        return written;
     }
 
     private void logWrite(String verb, HasMetadata object) {

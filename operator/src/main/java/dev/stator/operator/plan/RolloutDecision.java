@@ -61,6 +61,12 @@ public sealed interface RolloutDecision {
             return new Replace(pods.subList(0, 1), left, progress);
         }
 
+        /** Returns the replacement of the pods with these names. */
+        public Replace only(Set<String> names) {
+            return new Replace(
+                    pods.stream().filter(pod -> names.contains(pod.name())).toList(), left, progress);
+        }
+
         /** Returns whether the pods are ready. Otherwise none of them is. */
         public boolean areServing() {
             return pods.get(0).isReady();

@@ -22,6 +22,7 @@ import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class DisruptiveStep {
     private final StoreApi api;
     private final Nodes nodes;
     private final Map<Names, Instant> refusedEviction;
+    private final BudgetWriter budget;
     private final ReconcilePass.Running running;
     private final Consumer<StoreEvent> events;
     private final Instant now;
@@ -49,6 +51,7 @@ final class DisruptiveStep {
             KeyValueStore store,
             StoreApi api,
             ReconcilePass.Shared shared,
+            BudgetWriter budget,
             ReconcilePass.Running running,
             Consumer<StoreEvent> events,
             Instant now) {
@@ -57,6 +60,7 @@ final class DisruptiveStep {
         this.api = api;
         this.nodes = shared.nodes();
         this.refusedEviction = shared.refusedEviction();
+        this.budget = budget;
         this.running = running;
         this.events = events;
     }
@@ -91,7 +95,9 @@ final class DisruptiveStep {
             send(changing.ring(), RingRecipients.of(seen, changing.behind()));
         }
         if (!plan.lostDisks().due().isEmpty()) {
-            plan.lostDisks().due().forEach(this::replace);
+            plan.lostDisks().due().stream()
+                    .filter(lost -> !budget.isNeeded(lost.node()))
+                    .forEach(this::replace);
         } else if (plan.rollout() instanceof RolloutDecision.Replace replace) {
             replace(replace);
         }
@@ -119,12 +125,21 @@ final class DisruptiveStep {
             return;
         }
         refusedEviction.put(Names.of(store), now); // first, since some refusals are exceptions
-        boolean areGone = pods.stream().allMatch(api::evict);
-        if (areGone) {
-            refusedEviction.remove(Names.of(store));
-            events.accept(StoreEvents.replaced(replace));
-        } else {
-            kept = Optional.of(replace.kept());
+        Set<String> evicted = new HashSet<>();
+        for (Pod pod : pods) {
+            String name = pod.getMetadata().getName();
+            if (budget.isNeeded(name)) {
+                continue; // it goes with a later group
+            }
+            if (!api.evict(pod)) {
+                kept = Optional.of(replace.kept());
+                return;
+            }
+            evicted.add(name);
+        }
+        refusedEviction.remove(Names.of(store));
+        if (!evicted.isEmpty()) {
+            events.accept(StoreEvents.replaced(replace.only(evicted)));
         }
     }
 

@@ -77,7 +77,7 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
                 hosts.hosts(store, recorded, zones));
     }
 
-    private static boolean isReady(Pod pod) {
+    static boolean isReady(Pod pod) {
         return PodTrouble.conditions(pod).stream()
                 .anyMatch(condition -> condition.getType().equals("Ready")
                         && condition.getStatus().equals("True"));

@@ -83,7 +83,8 @@ final class ReconcilePass {
             UpgradeTurns turns,
             LastAnswers heard,
             StatusThrottle pace,
-            Map<Names, Instant> refusedEviction) {}
+            Map<Names, Instant> refusedEviction,
+            Map<Names, BudgetWriter> budgets) {}
 
     /**
      * The objects that tell which data a store holds.
@@ -109,6 +110,7 @@ final class ReconcilePass {
     private final Instant now;
     private final Certificates certificates;
     private final StoreJobs jobs;
+    private final BudgetWriter budgetWriter;
 
     /** The objects that the store should have, in the order of writing, each with its current version. */
     private final Map<HasMetadata, Optional<? extends HasMetadata>> wanted = new LinkedHashMap<>();
@@ -126,6 +128,7 @@ final class ReconcilePass {
         this.platform = platform;
         this.now = now;
         this.certificates = new Certificates(store, api, platform, now);
+        this.budgetWriter = shared.budgets().computeIfAbsent(names, first -> new BudgetWriter());
     }
 
     /** @return the time until the next check */
@@ -200,7 +203,7 @@ final class ReconcilePass {
     }
 
     private Found read() throws EarlyEnd {
-        Optional<PodDisruptionBudget> budget = api.budget();
+        Optional<PodDisruptionBudget> budget = budgetWriter.read(store, api);
         Optional<ConfigMap> head = api.ringHead();
         Map<String, StatefulSet> statefulSets = api.statefulSets();
         requireOurs(Stream.concat(head.stream(), statefulSets.values().stream()));
@@ -351,9 +354,9 @@ final class ReconcilePass {
     /** @return the plan with the writes that Kubernetes has refused */
     private StorePlan write(StorePlan plan, Adoption.Of data, Found found, Running running, ServingPods serving) {
         VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
-        DisruptiveStep step = new DisruptiveStep(store, api, shared, running, this::record, now);
+        DisruptiveStep step = new DisruptiveStep(store, api, shared, budgetWriter, running, this::record, now);
         Optional<String> denial = WriteRefusal.of(() -> {
-            applyBudget(found.budget());
+            applyBudget(plan);
             serving.label();
             noteLostHosts(plan.lostDisks());
             sizes.remake(wanted, running.seen(), plan.growth());
@@ -371,12 +374,17 @@ final class ReconcilePass {
     }
 
     /** The budget comes first: it must not wait for another write, and must be closed before a ring begins a refill. */
-    private void applyBudget(Optional<PodDisruptionBudget> read) {
+    private void applyBudget(StorePlan plan) {
         wanted.entrySet().removeIf(object -> {
             if (!(object.getKey() instanceof PodDisruptionBudget budget)) {
                 return false;
             }
-            hasActed |= api.applyBudget(budget, read);
+            budgetWriter.write(
+                    store,
+                    api,
+                    DisruptionBudget.read(budget).budget(),
+                    plan.absences().laterFailures());
+            hasActed |= object.getValue().isEmpty();
             return true;
         });
     }

@@ -41,11 +41,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's controller. The framework calls it whenever a store or one of its objects has changed, or a pass has
- * asked for it, and it runs one {@link ReconcilePass}. Events carry no information: each pass reads the state itself.
+ * asked for it, and it runs one {@link ReconcilePass}. Each pass reads the state itself. Only the failure of a pod is
+ * also taken from its event, for the {@link BudgetWriter}.
  */
 @ControllerConfiguration(name = "keyvaluestore", triggerReconcilerOnAllEvents = true) // also for deleted stores
 public final class StoreReconciler implements Reconciler<KeyValueStore> {
@@ -72,6 +75,11 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     private final Installation installation;
     private final Map<ResourceID, Boolean> unavailable = new ConcurrentHashMap<>();
     private final Map<ResourceID, BackupStatus> backups = new ConcurrentHashMap<>();
+    private final Executor failedPods = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "failed-pods");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /**
      * @param defaultImage the image of nodes whose store names none
@@ -99,6 +107,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 turns,
                 new LastAnswers(),
                 new StatusThrottle(),
+                new ConcurrentHashMap<>(),
                 new ConcurrentHashMap<>());
     }
 
@@ -143,11 +152,13 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 ? Optional.empty()
                 : installation.other(store.getMetadata().getNamespace(), clock.instant());
         if (other.isPresent()) {
+            shared.budgets().remove(Names.of(known));
             shared.events().record(store, StoreEvents.managedByOther(other.get()), clock.instant());
             return Optional.of(LOOK_FOR_OTHER);
         }
         if (store == null || store.getMetadata().getDeletionTimestamp() != null) {
             shared.pace().forget(known);
+            shared.budgets().remove(Names.of(known));
             unavailable.remove(ResourceID.fromResource(known));
             backups.remove(ResourceID.fromResource(known));
             Optional.ofNullable(known.getStatus())
@@ -168,6 +179,23 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                         store.getStatus() == null ? null : store.getStatus().backup());
         unavailable.put(ResourceID.fromResource(store), isUnavailable(store));
         return Optional.of(next);
+    }
+
+    /** Ends the exemptions that the store's budget must not have without this pod. It does not wait for a pass. */
+    public void podFailed(Names store, String pod) {
+        Optional.ofNullable(shared.budgets().get(store)).ifPresent(budget -> budget.podFailed(pod));
+    }
+
+    /** Accepts every event. Only a filter gets the whole object, and it must not block the informer. */
+    private boolean noteFailure(HasMetadata object) {
+        if (object instanceof Pod pod && (!Observer.isReady(pod) || pod.isMarkedForDeletion())) {
+            String name = pod.getMetadata().getName();
+            for (ResourceID id : storeOf(pod)) {
+                Names store = new Names(id.getName(), pod.getMetadata().getNamespace());
+                failedPods.execute(() -> podFailed(store, name));
+            }
+        }
+        return true;
     }
 
     private static boolean isUnavailable(KeyValueStore store) {
@@ -207,7 +235,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
      *
      * @param namespace a name, or the SDK's word for all namespaces
      */
-    private static <R extends HasMetadata> EventSource<?, KeyValueStore> source(
+    private <R extends HasMetadata> EventSource<?, KeyValueStore> source(
             Class<R> kind, String namespace, EventSourceContext<KeyValueStore> context) {
         InformerEventSourceConfiguration<R> events = InformerEventSourceConfiguration.from(kind, KeyValueStore.class)
                 .withName(HasMetadata.getSingular(kind) + "/" + namespace)
@@ -216,6 +244,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 .withFollowControllerNamespacesChanges(false)
                 .withInformerListLimit(StoreApi.LISTED_AT_A_TIME)
                 .withSecondaryToPrimaryMapper(StoreReconciler::storeOf)
+                .withGenericFilter(this::noteFailure)
                 .withItemStore(new ReducedStateItemStore<>(
                         ReducedStateItemStore.NAME_KEY_STATE,
                         kind,

@@ -3,6 +3,7 @@ package dev.stator.operator.fake;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.dependent.Installation;
+import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.Platform;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.reconcile.StoreReconciler;
@@ -87,6 +88,14 @@ public final class FakeOperator {
     /** Calls the operator once, as the framework does, and returns the time until the next call. */
     public Optional<Duration> reconcile(KeyValueStore store) {
         return cluster.acting(this, () -> reconciler.pass(store));
+    }
+
+    /** Tells the operator of an unready pod, as its watch does. That may happen during a pass. */
+    public void seesFail(String pod) {
+        cluster.acting(this, () -> {
+            reconciler.podFailed(Names.of(cluster.store()), pod);
+            return pod;
+        });
     }
 
     /** Nodes that a killed operator cannot reach. */

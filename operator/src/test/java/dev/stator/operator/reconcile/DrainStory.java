@@ -75,7 +75,7 @@ final class DrainStory {
     }
 
     private void act() {
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(26)) {
             case 0, 1 -> drain();
             case 2 -> stopHost();
             case 3 -> disturbNode();
@@ -87,6 +87,7 @@ final class DrainStory {
             case 12, 13, 14 -> evictAnyPod();
             case 15, 16, 17 -> passBesideEvictions();
             case 18 -> passUntilCrash();
+            case 19, 20 -> passBesideFailure();
             default -> wholePass(cluster.operator());
         }
     }
@@ -246,6 +247,30 @@ final class DrainStory {
         }));
     }
 
+    /** A pod fails during a pass or after it, and counts without a further one. */
+    private void passBesideFailure() {
+        FakeOperator operator = cluster.operator();
+        Set<String> failed = new HashSet<>();
+        Runnable failure = () -> pickServing().ifPresent(node -> {
+            log.add("break " + node + " beside a pass");
+            failed.add(node);
+            cluster.nodes().breaks(node);
+            cluster.settle();
+            operator.seesFail(node);
+        });
+        boolean isDuring = random.nextBoolean();
+        if (isDuring) {
+            cluster.nodes().onceAnswered(failure);
+        }
+        if (!wholePass(operator)) {
+            checker.unseen.addAll(failed);
+        } else if (!isDuring) {
+            failure.run();
+        }
+        cluster.nodes().onceAnswered(() -> {});
+        evictAnyPod();
+    }
+
     private void passUntilCrash() {
         int last = 1 + random.nextInt(4);
         log.add("pass until write " + last);
@@ -256,12 +281,14 @@ final class DrainStory {
         }));
     }
 
-    private void wholePass(FakeOperator operator) {
+    private boolean wholePass(FakeOperator operator) {
         log.add("pass");
-        if (pass(cluster, operator)) {
+        boolean isWhole = pass(cluster, operator);
+        if (isWhole) {
             checker.unseen.clear();
         }
         cluster.pass(Duration.ofSeconds(20));
+        return isWhole;
     }
 
     /** Returns whether the pass has ended without a conflict, and with a living operator. */
@@ -301,11 +328,14 @@ final class DrainStory {
      * operator must keep.
      */
     private void finishOneDrain() {
-        while (draining.size() > 1 || !draining.isEmpty() && (isCrowded(draining.get(0)) || lacksTwoOwners())) {
+        while (draining.size() > 1 || !draining.isEmpty() && lacksTwoOwners()) {
             cluster.hosts().cordon(draining.remove(draining.size() - 1), false);
         }
         FakeOperator operator = cluster.operatorThatSeesTimePass();
         for (int pass = 0; pass < PASSES_MAX; pass++) {
+            if (!draining.isEmpty() && isCrowded(draining.get(0))) { // also by a move that has just begun
+                cluster.hosts().cordon(draining.remove(0), false);
+            }
             wholePass(operator);
             cluster.settle();
             if (draining.isEmpty() && cluster.condition("Ready").equals("True Serving")) {

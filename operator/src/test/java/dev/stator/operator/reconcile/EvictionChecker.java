@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Judges each eviction by the true state of the cluster, and shares no code with the operator's decision. A sudden
  * fault counts once a whole pass has followed it, since no budget can know it before. What evictions and rings cause
- * counts at once.
+ * counts at once, and so does a failed pod that a running operator has seen.
  */
 final class EvictionChecker {
     /** A write that a hint and W-1 owners have acknowledged. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeHosts.Volumes;
+import dev.stator.operator.fake.FakeOperator;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +111,24 @@ class LostHostsTest {
         cluster.hosts().power("b1", true);
         cluster.rest();
         assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
+    }
+
+    @Test
+    void volumeStaysIfAnotherOwnerFailsDuringThePass() {
+        List<String> claims = start(Volumes.LOCAL, HEALING);
+        cluster.hosts().delete("a1");
+        restFor(Duration.ofMinutes(89));
+        cluster.pass(Duration.ofMinutes(1));
+        FakeOperator operator = cluster.operator();
+        cluster.nodes().onceAnswered(() -> {
+            cluster.nodes().breaks("cart-std-1");
+            operator.seesFail("cart-std-1");
+        });
+
+        operator.reconcile(cluster.store());
+
+        assertThat(claims()).isEqualTo(claims);
+        assertThat(cluster.events()).doesNotContain("Warning ReplacingLostDisk");
     }
 
     @Test

@@ -193,6 +193,12 @@ public final class Absences {
                 || replication.quorum() == QuorumMode.Sloppy && impaired.get(node) == Impairment.CUT_OFF;
     }
 
+    public LaterFailures laterFailures() {
+        List<String> holders =
+                members.keySet().stream().filter(this::mayHoldHints).toList();
+        return new LaterFailures(owned, impaired.keySet(), holders);
+    }
+
     public Budget budget() {
         Set<String> exempt = nonMembers();
         if (hold().isEmpty()) {

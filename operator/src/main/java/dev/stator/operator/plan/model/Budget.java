@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What a store's PodDisruptionBudget says. An open budget allows the eviction of one of the pods that it selects, while
@@ -34,5 +35,11 @@ public record Budget(OptionalInt minAvailable, Set<String> exempt, Set<String> h
 
     public boolean isOpen() {
         return minAvailable.isPresent();
+    }
+
+    public Budget withoutExemptionOf(Predicate<String> isNeeded) {
+        Set<String> left = new TreeSet<>(exempt);
+        left.removeIf(isNeeded);
+        return new Budget(minAvailable, left, hintHolders);
     }
 }
