@@ -23,6 +23,7 @@ final class CoOwners {
                 add(placement.newOwners());
             }
         }
+        nodes.forEach((node, others) -> others.remove(node));
     }
 
     private void add(List<DiskId> owners) {
@@ -46,10 +47,8 @@ final class CoOwners {
     }
 
     /** Returns the other nodes whose present disks share a partition with this node. */
-    List<String> of(String node) {
-        return nodes.getOrDefault(node, Set.of()).stream()
-                .filter(other -> !other.equals(node))
-                .toList();
+    Set<String> of(String node) {
+        return nodes.getOrDefault(node, Set.of());
     }
 
     /** Returns the nodes whose removed disks still share a partition with this node. */

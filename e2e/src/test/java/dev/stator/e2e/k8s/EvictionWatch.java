@@ -6,26 +6,29 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that no eviction takes a second owner from a partition, by the events of the pods in their order. It shares no
  * code with the operator's decision. An evicted pod and a removed disk are absent at once. A sudden fault counts after
- * the time by which the budget may lag (docs/DRAINS.md).
+ * the time by which the budget may lag (docs/DRAINS.md). From then on, the budget must exempt no other owner.
  *
- * <p>Reading a ring takes seconds. It has its own thread, so that it does not delay the times of later events.
+ * <p>The checks have their own thread, so that they do not delay the times of later events. It reads the ring and the
+ * budget with pauses of a second, and judges an eviction by the last ring that it began to read before.
  */
 final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     private enum Cause {
@@ -52,16 +55,22 @@ final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     }
 
     private final Supplier<RingState> ring;
+    private final Supplier<Set<String>> exemptPods;
+    private final Map<Cause, Long> lagSecondsMax = new ConcurrentSkipListMap<>();
     private final Map<String, Absence> down = new HashMap<>();
     private final Set<String> evicted = new HashSet<>(); // UIDs
     private final List<CompletableFuture<Void>> checks = new CopyOnWriteArrayList<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
-    private final ExecutorService checker = Executors.newSingleThreadExecutor();
+    private final ScheduledExecutorService checker = Executors.newSingleThreadScheduledExecutor();
+    private final Future<?> samples;
     private List<Absence> silent = List.of();
-    private @Nullable CoOwners coOwners; // of the checker's thread
+    private CoOwners coOwners; // of the checker's thread
 
-    EvictionWatch(Supplier<RingState> ring) {
+    EvictionWatch(Supplier<RingState> ring, Supplier<Set<String>> exemptPods) {
         this.ring = ring;
+        this.exemptPods = exemptPods;
+        this.coOwners = new CoOwners(ring.get());
+        this.samples = checker.scheduleWithFixedDelay(this::sample, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
@@ -107,43 +116,44 @@ final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
         return Stream.concat(down.values().stream(), silent.stream()).toList();
     }
 
-    private CoOwners coOwners() {
-        RingState now = ring.get();
-        if (coOwners == null || !coOwners.ring().epoch().equals(now.epoch())) {
-            coOwners = new CoOwners(now);
-        }
-        return coOwners;
-    }
-
     private void check(String node, Instant time, List<Absence> absences) {
-        CoOwners owners = coOwners();
-        Set<String> others = Set.copyOf(owners.of(node));
+        Set<String> others = coOwners.of(node);
         Stream.concat(
-                        owners.lostDisksOf(node).stream().map(other -> "the lost disk of " + other),
+                        coOwners.lostDisksOf(node).stream().map(other -> "the lost disk of " + other),
                         absences.stream()
                                 .filter(absence -> others.contains(absence.node()) && absence.countsAt(time))
                                 .map(absence -> absence.describe(time)))
-                .forEach(missing -> {
-                    String violation = "%s was evicted at %s without %s, by ring %s of %s"
-                            .formatted(node, time, missing, owners.ring().epoch(), Instant.now());
-                    System.out.println(violation);
-                    violations.add(violation);
-                });
+                .forEach(missing -> violate("%s was evicted at %s without %s, by ring %s"
+                        .formatted(node, time, missing, coOwners.ring().epoch())));
     }
 
-    /** Logs an absence that counts while the budget still exempts another owner, whether or not that one is evicted. */
-    void logLagOf(Supplier<Set<String>> exemptPods) {
-        CompletableFuture.runAsync(() -> logLag(coOwners(), exemptPods.get()), checker)
-                .join();
-    }
-
-    private void logLag(CoOwners owners, Set<String> exempt) {
+    /** Follows the ring, and notes absences beside which the budget exempts another owner. */
+    private void sample() {
+        RingState recorded = ring.get();
+        if (!coOwners.ring().epoch().equals(recorded.epoch())) {
+            coOwners = new CoOwners(recorded);
+        }
+        Set<String> exempt = exemptPods.get();
         Instant now = Instant.now();
-        absences().stream()
+        List<Absence> ignored = absences().stream()
+                .filter(absence -> coOwners.of(absence.node()).stream().anyMatch(exempt::contains))
+                .toList();
+        ignored.forEach(absence -> lagSecondsMax.merge(
+                absence.cause(), Duration.between(absence.since(), now).toSeconds(), Math::max));
+        ignored.stream()
                 .filter(absence -> absence.countsAt(now))
-                .filter(absence -> owners.of(absence.node()).stream().anyMatch(exempt::contains))
-                .min(Comparator.comparing(Absence::since))
-                .ifPresent(absence -> System.out.println("the budget lags at " + now + ": " + absence.describe(now)));
+                .findFirst()
+                .ifPresent(absence -> violate("the budget lags at " + now + ": " + absence.describe(now)));
+    }
+
+    private void violate(String violation) {
+        System.out.println(violation);
+        violations.add(violation);
+    }
+
+    /** Returns the longest lag of the budget that a sample has shown, in seconds and by cause. */
+    String lags() {
+        return lagSecondsMax.toString();
     }
 
     synchronized int evictions() {
@@ -151,7 +161,10 @@ final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     }
 
     /** Waits for the checks of all evictions so far. */
-    List<String> violations() {
+    List<String> violations() throws ExecutionException, InterruptedException {
+        if (samples.isDone()) {
+            samples.get(); // only an exception ends them
+        }
         checks.forEach(CompletableFuture::join);
         return List.copyOf(violations);
     }

@@ -102,9 +102,8 @@ class ThousandPodsIT {
         int size = SIZES.get(SIZES.size() - 1);
         SimulatedStore store = create(size);
         costs.add(measurePass(store, size));
-        EvictionWatch evictions = closedLater(new EvictionWatch(store::ring));
+        EvictionWatch evictions = closedLater(new EvictionWatch(store::ring, store::exemptPods));
         store.pods().informer().addEventHandler(evictions);
-        repeat(1, () -> evictions.logLagOf(store::exemptPods));
         watchSmallStore();
         disturb(store);
 
@@ -120,6 +119,7 @@ class ThousandPodsIT {
         System.out.printf(
                 "measured: %d evictions, the small store reacted within %.1f s, the operator used up to %d MiB%n",
                 evictions.evictions(), slowestReactionNanos.get() / 1e9, workingSetBytesMax.get() >> 20);
+        System.out.println("measured: the longest lags of the budget in seconds are " + evictions.lags());
         assertThat(evictions.violations()).isEmpty();
         assertThat(evictions.evictions()).isGreaterThan(size);
         assertThat(Duration.ofNanos(slowestReactionNanos.get())).isLessThan(REACTION_MAX);
