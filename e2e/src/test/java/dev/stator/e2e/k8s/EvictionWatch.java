@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     private enum Cause {
         EVICTED(0),
-        UNREADY(20),
+        UNREADY(10),
         SILENT(40);
 
         private final Duration lagMax;

@@ -8,10 +8,12 @@ import dev.stator.operator.desired.Names;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.ring.RingState;
 import dev.stator.testkit.Eventually;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
@@ -178,24 +180,25 @@ class ThousandPodsIT {
         assertThat(large.requests() / small.requests()).as("requests").isLessThanOrEqualTo(factorMax);
     }
 
-    /** Changes a store of three real pods again and again, and measures the time until its status follows. */
+    /**
+     * Changes a store of three real pods again and again, and measures the time until its status follows. It does not
+     * read with {@code kubectl}, since the start of that process would count too.
+     */
     private void watchSmallStore() {
-        KubernetesStore small = installed.smallStore();
+        installed.smallStore();
+        Resource<GenericKubernetesResource> small = SimulatedStore.resource(client, "small");
         repeat(10, () -> {
-            long generation = SimulatedStore.resource(client, "small")
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            "{\"spec\": {\"rebalance\": {\"targetP99Millis\": %d}}}"
-                                    .formatted(51
-                                            + small.resource()
-                                                    .at("/metadata/generation")
-                                                    .asInt()))
+            String change = "{\"spec\": {\"rebalance\": {\"targetP99Millis\": %d}}}"
+                    .formatted(51 + small.get().getMetadata().getGeneration());
+            long generation = small.patch(PatchContext.of(PatchType.JSON_MERGE), change)
                     .getMetadata()
                     .getGeneration();
             long begun = System.nanoTime();
-            small.await(
-                    "a new status",
-                    resource -> resource.at("/status/observedGeneration").asLong() >= generation);
+            Eventually.inKubernetes("a new status of the small store")
+                    .until(() -> small.get()
+                                    .<Number>get("status", "observedGeneration")
+                                    .longValue()
+                            >= generation);
             slowestReactionNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
             workingSetBytesMax.accumulateAndGet(OperatorCost.workingSetBytes(installed), Math::max);
         });
