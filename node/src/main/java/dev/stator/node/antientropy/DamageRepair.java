@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The record is read once more. If memory still has it, it is written again. If not, the merged answers replace
  *       it, without an own actor, so that this node's next version gets a new name (PROTOCOL rule 2). If only a value's
  *       bytes are wrong, only they are replaced.
+ *   <li>A record that was written since the question, and is damaged again, needs new answers. The old ones may lack a
+ *       write that this node has acknowledged.
  *   <li>If all other owners lack the key, no acknowledged write is in the damaged record, or the key was purged
  *       elsewhere. The record is dropped, but not with W=1.
  *   <li>A failed attempt is repeated later, after other keys.
@@ -95,6 +97,7 @@ final class DamageRepair {
     private void fetch(Key key, ClusterView now, List<DiskId> others, int required) {
         Fence fence = AntiEntropyContext.fence(now, key.partition(context.partitions()));
         List<Optional<KeyState>> answers = new ArrayList<>();
+        context.records().watch(key);
         for (DiskId other : others) {
             context.ask(other, id -> new Request.Read(id, fence, key, AntiEntropyContext.WAIT_MILLIS, 0), reply -> {
                 answers.add( // a state that was damaged, there or on its way, does not arrive as one
@@ -151,6 +154,10 @@ final class DamageRepair {
 
             @Override
             public void damaged(String reason) {
+                if (context.records().isWrittenSinceWatch(key)) {
+                    ended(key, false);
+                    return;
+                }
                 context.telemetry()
                         .warn("a damaged record is repaired from other replicas; partition="
                                 + key.partition(context.partitions()) + " reason=" + reason);

@@ -67,6 +67,7 @@ public final class Records {
     private long drops; // a record read for a taker before the last drop may be gone
     private @Nullable Key takenKey; // of the taker that ran last
     private @Nullable StoredRecord taken = StoredRecord.ABSENT; // null: it is damaged
+    private @Nullable Key watchedKey; // null once it is written
     private Consumer<Key> damageReport = key -> {};
     private @Nullable String broken;
 
@@ -434,6 +435,15 @@ public final class Records {
         return writes;
     }
 
+    /** Begins to note writes of this key for {@link #isWrittenSinceWatch}, in place of the key before it. */
+    public void watch(Key key) {
+        watchedKey = key;
+    }
+
+    public boolean isWrittenSinceWatch(Key key) {
+        return !key.equals(watchedKey);
+    }
+
     private boolean isDropping(Key key) {
         for (Span span : dropping) {
             if (span.contains(key)) {
@@ -454,6 +464,9 @@ public final class Records {
 
     private void replace(Key key, StoredRecord record, Change change, boolean isUsed, Storage.Progress progress) {
         writes++;
+        if (watchedKey != null && watchedKey.equals(key)) {
+            watchedKey = null;
+        }
         for (int i = 0; i < scans.size(); i++) {
             scans.get(i).changed(key);
         }

@@ -241,6 +241,28 @@ class AntiEntropyStoriesTest {
         assertThat(valuesOf(story.node("b").stored())).containsExactlyInAnyOrder("milk", "tea");
     }
 
+    /** A record may be readable for a while after its damage was seen, for example from a cache. */
+    @Test
+    void damagedRecordIsNotReplacedByAnswersFromBeforeItsLastWrite() {
+        CausalContext seen = story.node("a").written(put("milk")).context();
+        story.node("c").damaged.add(KEY);
+        story.hold(Reply.State.class);
+        story.node("c").startGet(KEY);
+        story.pass(10);
+        story.node("c").damaged.clear();
+        assertThat(story.node("a").start(Story.put("tea", seen)))
+                .singleElement()
+                .isInstanceOf(WriteOutcome.Written.class);
+        story.node("c").damaged.add(KEY);
+
+        story.release();
+        assertThat(valuesOf(story.node("c").stored())).containsExactly("tea");
+
+        story.pass(ROUND_MILLIS);
+        assertThat(story.node("c").damaged).isEmpty();
+        assertThat(valuesOf(story.node("c").stored())).containsExactly("tea");
+    }
+
     /** The copy of a counts among the W, and is replaced by states that do not have the write yet. */
     @Test
     void writeSurvivesACopyThatIsDamagedWhileTheWriteIsUnderWay() {
