@@ -59,7 +59,7 @@ class ThousandPodsIT {
     private static final int PASSES = 8;
 
     private final Random random = new Random(1);
-    private final ScheduledExecutorService background = Executors.newScheduledThreadPool(4);
+    private final ScheduledExecutorService background = Executors.newScheduledThreadPool(3);
     private final List<Future<?>> repeated = new ArrayList<>();
     private final AtomicLong slowestReactionNanos = new AtomicLong();
     private final AtomicLong workingSetBytesMax = new AtomicLong();
