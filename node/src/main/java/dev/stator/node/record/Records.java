@@ -441,7 +441,7 @@ public final class Records {
     }
 
     public boolean isWrittenSinceWatch(Key key) {
-        return !key.equals(watchedKey);
+        return watchedKey == null || !watchedKey.equals(key);
     }
 
     private boolean isDropping(Key key) {
