@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If all nodes in reach have refused, and some of them for a full disk, a wrong clock or a late arrival, these
  *       are asked once more, one after the other, and the first that can take the write does so.
  *   <li>The nodes that seem to be out of reach are asked at the end.
+ *   <li>A node that sheds load may have room. If one did, the write is refused for overload, which clients retry, and
+ *       not for full disks.
  * </ol>
  *
  * Pure.
@@ -54,6 +56,7 @@ final class ForwardDecision {
     private final Set<Target> silent = new HashSet<>(0); // those of them that no longer delay others
     private @Nullable Supplier<List<Target>> further;
     private boolean isAnyFull;
+    private boolean isAnyBusy;
     private WriteOutcome.Rejected rejection;
     private @Nullable WriteOutcome refusal;
     private boolean maybeApplied;
@@ -133,6 +136,7 @@ final class ForwardDecision {
 
     private void recordReluctance(Target target, Reply.Reason reason) {
         isAnyFull |= reason == Reply.Reason.DISK_FULL;
+        isAnyBusy |= reason == Reply.Reason.BUSY;
         boolean isReluctant =
                 reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.CLOCK || reason == Reply.Reason.LATE;
         if (isReluctant && !isLastTurn) {
@@ -178,6 +182,12 @@ final class ForwardDecision {
             isLastTurn = true;
             return send(last, true);
         }
-        return asked.isEmpty() ? new Step.End(refusal != null ? refusal : rejection) : new Step.Wait();
+        return asked.isEmpty() ? new Step.End(refusal != null ? refusal : finalRejection()) : new Step.Wait();
+    }
+
+    private WriteOutcome.Rejected finalRejection() {
+        return isAnyBusy && rejection.why() == WriteOutcome.Why.DISK_FULL
+                ? new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, required)
+                : rejection;
     }
 }

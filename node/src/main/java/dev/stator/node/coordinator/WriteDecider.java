@@ -106,7 +106,7 @@ final class WriteDecider implements WritePhase, RecordReader {
         if (context.route(scope.key()).placement().version() != placementVersion) { // a move has begun or ended
             next.awaitNewerRing();
         } else if (!scope.isOwner() && context.hints.isSealed()) {
-            next.decline(Reply.Reason.BUSY);
+            next.decline(Reply.Reason.NOT_READY);
         } else if (now.isAfter(scope.attempt().deadline())) {
             endAsLate();
         } else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {

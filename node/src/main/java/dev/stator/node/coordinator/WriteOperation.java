@@ -71,7 +71,7 @@ final class WriteOperation implements WritePhase.Next {
         Attempt attempt = scope.attempt();
         if (!scope.isOwner()) {
             if (!attempt.asFallback() || !context.hints.hasRoom()) {
-                decline(attempt.asFallback() ? Reply.Reason.BUSY : Reply.Reason.NOT_OWNER);
+                decline(attempt.asFallback() ? Reply.Reason.NOT_READY : Reply.Reason.NOT_OWNER);
                 return;
             }
             context.telemetry.count(Telemetry.Counter.FALLBACK);

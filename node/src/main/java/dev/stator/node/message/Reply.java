@@ -128,7 +128,7 @@ public sealed interface Reply extends Message {
         BUSY,
         /** The deadline, or the latest moment to start, has passed. */
         LATE,
-        /** The node is starting, stopping or quarantined. */
+        /** The node is starting, stopping or quarantined, or it is to coordinate as a fallback and takes no hints. */
         NOT_READY,
         /** The receiver runs an older release that cannot read the request. The sender's own connection says so. */
         UNKNOWN_REQUEST

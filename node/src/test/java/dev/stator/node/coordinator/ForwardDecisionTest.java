@@ -124,6 +124,18 @@ class ForwardDecisionTest {
     }
 
     @Test
+    void fullDisksAreNotTheReasonWhileANodeShedsLoad() {
+        Reply.Reason full = Reply.Reason.DISK_FULL;
+        String overloaded = new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2).toString();
+
+        assertThat(steps("a", full, "b", Reply.Reason.BUSY, "a", full, "c", full))
+                .endsWith(overloaded);
+        assertThat(steps("a", Reply.Reason.BUSY, "b", NO_ROOM, "c", NO_ROOM)).endsWith(overloaded);
+        assertThat(steps("a", full, "b", Reply.Reason.NOT_READY, "a", full, "c", full))
+                .endsWith(NO_ROOM.toString());
+    }
+
+    @Test
     void silentNodeThatRefusesLaterIsWaitedForWhenAskedAgain() {
         assertThat(steps("silence", "a", Reply.Reason.DISK_FULL, "b", Reply.Reason.BUSY, "c", Reply.Reason.BUSY))
                 .containsExactly("a", "b second", "wait", "a second last", "wait");
