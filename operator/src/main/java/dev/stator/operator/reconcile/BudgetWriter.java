@@ -71,7 +71,10 @@ final class BudgetWriter {
             return;
         }
         Budget budget = DisruptionBudget.read(latest.orElseThrow()).budget();
-        for (int attempt = 1; budget.exempt().stream().anyMatch(this::isNeeded); attempt++) {
+        if (budget.exempt().stream().noneMatch(this::isNeeded)) {
+            return;
+        }
+        for (int attempt = 1; ; attempt++) {
             try {
                 write(last, budget);
                 return;

@@ -356,7 +356,7 @@ final class ReconcilePass {
         VolumeSizes sizes = new VolumeSizes(store, api, this::record, now);
         DisruptiveStep step = new DisruptiveStep(store, api, shared, budgetWriter, running, this::record, now);
         Optional<String> denial = WriteRefusal.of(() -> {
-            applyBudget(plan);
+            applyBudget(plan, running.seen(), found);
             serving.label();
             noteLostHosts(plan.lostDisks());
             sizes.remake(wanted, running.seen(), plan.growth());
@@ -374,19 +374,10 @@ final class ReconcilePass {
     }
 
     /** The budget comes first: it must not wait for another write, and must be closed before a ring begins a refill. */
-    private void applyBudget(StorePlan plan) {
-        wanted.entrySet().removeIf(object -> {
-            if (!(object.getKey() instanceof PodDisruptionBudget budget)) {
-                return false;
-            }
-            budgetWriter.write(
-                    store,
-                    api,
-                    DisruptionBudget.read(budget).budget(),
-                    plan.absences().laterFailures());
-            hasActed |= object.getValue().isEmpty();
-            return true;
-        });
+    private void applyBudget(StorePlan plan, Observed seen, Found found) {
+        wanted.keySet().removeIf(PodDisruptionBudget.class::isInstance);
+        budgetWriter.write(store, api, plan.budget(seen), plan.absences().laterFailures());
+        hasActed |= found.budget().isEmpty();
     }
 
     private void noteLostHosts(LostDisks disks) {

@@ -7,7 +7,6 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeHosts;
 import dev.stator.operator.fake.FakeOperator;
-import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -148,23 +147,15 @@ class BudgetWriterTest {
     }
 
     private String ownerBeside(String pod) {
-        return ownersBeside(pod).get(0);
+        return checker.ownersBeside(pod).get(0);
     }
 
     private String ownerBesideOneOf(List<String> group, String except) {
         return group.stream()
-                .flatMap(pod -> ownersBeside(pod).stream())
-                .filter(owner -> !ownersBeside(except).contains(owner))
+                .flatMap(pod -> checker.ownersBeside(pod).stream())
+                .filter(owner -> !checker.ownersBeside(except).contains(owner))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private List<String> ownersBeside(String pod) {
-        RingState ring = checker.ring();
-        return ring.neighboursOf(cluster.nodes().diskOf(pod).orElseThrow()).stream()
-                .map(disk -> ring.member(disk).orElseThrow().name())
-                .sorted()
-                .toList();
     }
 
     private void assertThatNoEvictionTakesASecondOwner() {

@@ -51,6 +51,15 @@ final class EvictionChecker {
         return violations;
     }
 
+    /** Returns the other owners of this pod's partitions, by name. */
+    List<String> ownersBeside(String pod) {
+        RingState ring = ring();
+        return ring.neighboursOf(cluster.nodes().diskOf(pod).orElseThrow()).stream()
+                .map(disk -> ring.member(disk).orElseThrow().name())
+                .sorted()
+                .toList();
+    }
+
     RingState ring() {
         ConfigMap head = cluster.all(ConfigMap.class).stream()
                 .filter(object -> object.getMetadata().getName().equals("cart-ring"))

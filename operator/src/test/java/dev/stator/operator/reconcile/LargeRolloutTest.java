@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeHosts;
 import dev.stator.operator.fake.FakeOperator;
-import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +42,7 @@ class LargeRolloutTest {
     void podsThatShareNoPartitionWithItAreReplacedAndThenOtherStoresGetTheirTurn() {
         work();
 
-        assertThat(outdated()).isNotEmpty().isEqualTo(neighbours());
+        assertThat(outdated()).isNotEmpty().containsExactlyInAnyOrderElementsOf(checker.ownersBeside(BROKEN));
         assertThat(cluster.message("Progressing")).contains(BROKEN + " is not ready");
         assertThat(UpgradeTurns.has(cluster.store())).isFalse();
 
@@ -150,13 +149,6 @@ class LargeRolloutTest {
         return cluster.all(Pod.class).stream()
                 .filter(pod -> !pod.getSpec().getContainers().get(0).getImage().equals(NEW))
                 .map(pod -> pod.getMetadata().getName())
-                .collect(Collectors.toSet());
-    }
-
-    private Set<String> neighbours() {
-        RingState ring = checker.ring();
-        return ring.neighboursOf(cluster.nodes().diskOf(BROKEN).orElseThrow()).stream()
-                .map(disk -> ring.member(disk).orElseThrow().name())
                 .collect(Collectors.toSet());
     }
 }
