@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Checks acknowledged writes in LastWriteWins stores (PROTOCOL rule 17), except for purged ones, which {@link
@@ -26,15 +27,19 @@ import java.util.Map;
  *   <li>Where R+W>N, a read that begins later sees the write or a later one.
  *   <li>A write has a later stamp than its context, for any clocks.
  *   <li>At the end, the owners have the latest acknowledged write, or a later one.
- *   <li>Where clocks are right, it is no write that had ended before an acknowledged one began.
+ *   <li>Where clocks are right, it is no write that had ended before an acknowledged one began. A retry that is
+ *       acknowledged with the stamp of an earlier attempt has taken effect once, and began with its first attempt.
  * </ol>
  */
 final class Registers implements Checker {
     private record Acked(Operation operation, long stamp, boolean inQuorum) {}
 
+    private record Stamped(Key key, long stamp) {}
+
     private final History history;
     private final SimCluster cluster;
     private final Map<Key, List<Acked>> acked = new HashMap<>();
+    private final Map<Stamped, Long> firstStored = new HashMap<>();
     private final VersionRegistry registry;
     private final RegisterPurges purges;
 
@@ -59,6 +64,7 @@ final class Registers implements Checker {
 
     @Override
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
+        firstStored.putIfAbsent(new Stamped(key, stampOf(after.state().known())), cluster.now());
         if (after.state().live().size() != 1 || after.state().known().entries().size() != 1) {
             history.violated("a register has one version", node + " writes " + after.state() + " of " + key);
         }
@@ -135,16 +141,23 @@ final class Registers implements Checker {
     }
 
     private void checkReplaced(Acked one, KeyState last) {
+        long begun = begun(one);
         for (Version version : last.live()) {
             UserWrite write = registry.originOf(version.sibling()).orElse(null);
             if (write != null
                     && write != one.operation().write()
-                    && write.tries().stream()
-                            .allMatch(tried -> tried.hasEnded()
-                                    && tried.ended() + MILLIS < one.operation().begun())) {
+                    && write.tries().stream().allMatch(tried -> tried.hasEnded() && tried.ended() + MILLIS < begun)) {
                 history.violated(
                         "a later write wins", one.operation() + " is replaced by " + write + ", which ended before");
             }
         }
+    }
+
+    private long begun(Acked one) {
+        Operation attempt = one.operation();
+        long stored = firstStored.getOrDefault(new Stamped(attempt.key(), one.stamp()), Long.MAX_VALUE);
+        return stored < attempt.begun()
+                ? Objects.requireNonNull(attempt.write()).tries().get(0).begun()
+                : attempt.begun();
     }
 }
