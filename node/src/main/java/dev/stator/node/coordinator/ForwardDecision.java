@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If all nodes in reach have refused, and some of them for a full disk, a wrong clock or a late arrival, these
  *       are asked once more, one after the other, and the first that can take the write does so.
  *   <li>The nodes that seem to be out of reach are asked at the end.
- *   <li>A node that sheds load may have room. If one did, the write is refused for overload, which clients retry, and
- *       not for full disks.
+ *   <li>Clients do not retry a write that is refused for full disks. So this reason counts only if no node has given
+ *       another one that may pass, such as overload or a lack of time.
  * </ol>
  *
  * Pure.
@@ -96,7 +96,7 @@ final class ForwardDecision {
             if (!(outcome.outcome() instanceof WriteOutcome.Rejected rejected)) {
                 return afterOutcome(outcome.outcome());
             }
-            rejection = rejected; // this node could not; the next one may
+            recordRejection(rejected); // this node could not; the next one may
             isAnyFull |= rejected.why() == WriteOutcome.Why.DISK_FULL;
         }
         return refusal == null && isIdle() ? next() : endIfNoneIsLeft(); // that node has done nothing
@@ -142,12 +142,18 @@ final class ForwardDecision {
         if (isReluctant && !isLastTurn) {
             reluctant.add(target);
         }
-        boolean wouldRoomHelp =
-                rejection.why() != WriteOutcome.Why.CONDITION_UNCHECKED && rejection.why() != WriteOutcome.Why.LATE;
         if (reason == Reply.Reason.LATE && isLastTurn) {
-            rejection = new WriteOutcome.Rejected(WriteOutcome.Why.LATE, 0, required);
-        } else if (reason == Reply.Reason.DISK_FULL && wouldRoomHelp) {
-            rejection = new WriteOutcome.Rejected(WriteOutcome.Why.DISK_FULL, 0, required);
+            recordRejection(new WriteOutcome.Rejected(WriteOutcome.Why.LATE, 0, required));
+        } else if (reason == Reply.Reason.DISK_FULL) {
+            recordRejection(new WriteOutcome.Rejected(WriteOutcome.Why.DISK_FULL, 0, required));
+        }
+    }
+
+    private void recordRejection(WriteOutcome.Rejected latest) {
+        boolean wouldRoomHelp =
+                rejection.why() == WriteOutcome.Why.NO_COORDINATOR || rejection.why() == WriteOutcome.Why.DISK_FULL;
+        if (latest.why() != WriteOutcome.Why.DISK_FULL || wouldRoomHelp) {
+            rejection = latest;
         }
     }
 

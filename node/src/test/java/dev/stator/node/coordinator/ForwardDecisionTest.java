@@ -136,6 +136,19 @@ class ForwardDecisionTest {
     }
 
     @Test
+    void fullDisksAreNotTheReasonAfterOneThatMayPass() {
+        Reply.Reason full = Reply.Reason.DISK_FULL;
+        for (WriteOutcome.Why why :
+                List.of(WriteOutcome.Why.TOO_FEW_STORES, WriteOutcome.Why.CONDITION_UNCHECKED, WriteOutcome.Why.LATE)) {
+            WriteOutcome passing = new WriteOutcome.Rejected(why, 1, 2);
+
+            assertThat(steps("a", full, "b", full, "a", passing, "b", full, "c", full))
+                    .endsWith(passing.toString());
+            assertThat(steps("a", passing, "b", NO_ROOM, "c", NO_ROOM)).endsWith(passing.toString());
+        }
+    }
+
+    @Test
     void silentNodeThatRefusesLaterIsWaitedForWhenAskedAgain() {
         assertThat(steps("silence", "a", Reply.Reason.DISK_FULL, "b", Reply.Reason.BUSY, "c", Reply.Reason.BUSY))
                 .containsExactly("a", "b second", "wait", "a second last", "wait");

@@ -1,5 +1,6 @@
 package dev.stator.node.sim;
 
+import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
 import dev.stator.node.message.WriteOutcome;
@@ -9,7 +10,8 @@ import java.util.Set;
 
 /**
  * Checks writes while disks are full (PROTOCOL §5, FAILURES 92, 96). A sloppy store with no other faults accepts each
- * write while W nodes have room. No node refuses a delete for a full disk.
+ * write while W nodes have room. Only a write whose timeout is shorter than a round trip may be refused because too few
+ * have answered in time (API, "too-few-stores"). No node refuses a delete for a full disk.
  */
 final class DiskSpace implements Checker {
     /** After this time all nodes know that a disk has room again: gossip takes a few periods. */
@@ -50,7 +52,9 @@ final class DiskSpace implements Checker {
                 .count();
         if (withRoom >= cluster.swarm().settings.writeQuorum()) {
             history.count("checked a write while disks were full");
-            if (why != null && FOR_WANT_OF_NODES.contains(why)) {
+            boolean hasLackedTime =
+                    why == Why.TOO_FEW_STORES && operation.timeoutMillis() * MILLIS < 2 * cluster.swarm().delayNanos;
+            if (why != null && FOR_WANT_OF_NODES.contains(why) && !hasLackedTime) {
                 history.violated(
                         "no write is refused while W nodes have room",
                         operation + ", " + withRoom + " nodes have room");
