@@ -1467,10 +1467,10 @@ components:
         | `headers-too-large` | 431 | The headers have more than 32 KiB. |
         | `internal-error` | 500 | The node failed to answer, and its log says why. |
         | `transfer-coding` | 501 | The body has a transfer coding other than `chunked`. |
-        | `overloaded` | 503 | The node sheds load: it has too many requests or bytes in progress. |
+        | `overloaded` | 503 | This node, or one that the write needs, has too many requests or bytes in progress. |
         | `late` | 503 | The timeout or deadline passed before the node started the request or decided the write. |
         | `not-ready` | 503 | The node is starting, stopping or quarantined. |
-        | `too-few-stores` | 503 | Fewer nodes are reachable than the write needs. |
+        | `too-few-stores` | 503 | Fewer nodes are reachable, or have answered in time, than the write needs. |
         | `no-coordinator` | 503 | No owner of the key could coordinate the write. |
         | `condition-unchecked` | 503 | Too few owners answered to check the condition. |
         | `older-release` | 503 | Some owners run a release that does not know the request. |
