@@ -87,8 +87,8 @@ final class WriteMutants {
                     .foundBy(30)
                     .in(
                             "coordinator/ForwardDecision",
-                            "new Step.End(refusal != null ? refusal : rejection)",
-                            "new Step.End(rejection)"),
+                            "new Step.End(refusal != null ? refusal : finalRejection())",
+                            "new Step.End(finalRejection())"),
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
