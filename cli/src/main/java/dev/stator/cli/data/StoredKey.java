@@ -57,8 +57,8 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
      * <ol>
      *   <li>A store that has all of them keeps what it has, unless it has more and the file replaces them.
      *       JSON of an unknown kind may differ unseen, so it is replaced too.
-     *   <li>A store in which an import of them was interrupted gets them again. Some of them without the mark of an
-     *       import are what the application has chosen among the siblings.
+     *   <li>A store in which an import of them was interrupted gets them again, also if it has all of them.
+     *       Some of them without the mark of an import are what the application has chosen among the siblings.
      *   <li>Otherwise the newer side wins. Times are compared in whole seconds, as Last-Modified has them.
      * </ol>
      *
@@ -68,7 +68,7 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
         boolean hasAll = isWithin(file, versions, now);
         boolean hasNoMore = isWithin(versions, file, now) && versions.size() <= file.size(); // siblings may be equal
         boolean isCertain = knowsKinds || versions.stream().noneMatch(Version::isJson);
-        if (hasAll && ((hasNoMore && isCertain) || !replaces)) {
+        if (hasAll && ((hasNoMore && isCertain) || (!replaces && !isInterruptedImportOf(file, now)))) {
             return KeyResult.Done.SAME;
         }
         boolean isNewer = newest(file).getEpochSecond() > newest(versions).getEpochSecond();

@@ -28,6 +28,9 @@ class StoredKeyTest {
         "a@5 b@6, a@5,     WRITTEN, WRITTEN",
         "a@5 b@5, B@9,     WRITTEN, WRITTEN",
         "a@5 b@5, B@9 a@9, WRITTEN, WRITTEN",
+        "a@5 b@5, B@9 a@9 b@9, WRITTEN, WRITTEN",
+        "a@5 b@5, B@9 a@9 b@9 c@9, SAME, WRITTEN",
+        "a@5 b@5 B@5, B@9 a@9 b@9, SAME, SAME",
         "a@5 b@5, B@9 c@9, KEPT,    WRITTEN",
         "a@5 b@5, C@9,     KEPT,    WRITTEN",
         "a@5 b@5, b@9 a@9, SAME,    SAME",
@@ -136,6 +139,9 @@ class StoredKeyTest {
         Version mark = ObjectParts.emptyPart(file).markedIncomplete();
 
         assertThat(new StoredKey(List.of(mark, part), new Context("seen"), true)
+                        .importing(List.of(file), false, Instant.EPOCH))
+                .isEqualTo(KeyResult.Done.WRITTEN);
+        assertThat(new StoredKey(List.of(mark, file), new Context("seen"), true)
                         .importing(List.of(file), false, Instant.EPOCH))
                 .isEqualTo(KeyResult.Done.WRITTEN);
         assertThat(new StoredKey(List.of(part), new Context("seen"), true)
