@@ -1,8 +1,8 @@
 package dev.stator.node.coordinator;
 
-import dev.stator.node.message.ImportMarks;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.FieldRole;
+import dev.stator.node.version.ImportMarks;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.Version;

@@ -4,6 +4,7 @@ import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.KeyState;
+import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.Mark;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ final class KeysAnswer {
 
     /** Roughly what a record takes beside its key and values. */
     private static final int RECORD_BYTES = 128;
+
+    /** Roughly what a remembered write takes. */
+    private static final long WRITE_BYTES = 24;
 
     private final KeysRequest request;
     private final List<Reply.KeyRecord> records = new ArrayList<>();
@@ -83,9 +87,11 @@ final class KeysAnswer {
         if (withValues && !state.isIntact()) {
             return false;
         }
+        // An import of siblings may have left its marked version at another owner (PROTOCOL rule 12).
+        List<KnownWrite> recent = state.live().size() > 1 ? state.recent() : List.of();
         KeyState shown = new KeyState(
-                state.known(), withValues ? state.live() : state.withoutBytes().live(), List.of());
-        long more = RECORD_BYTES + entry.key().bytes().length + shown.valueBytes();
+                state.known(), withValues ? state.live() : state.withoutBytes().live(), recent);
+        long more = RECORD_BYTES + entry.key().bytes().length + shown.valueBytes() + WRITE_BYTES * recent.size();
         if (records.size() == request.recordsMax() || !records.isEmpty() && bytes + more > BYTES_MAX) {
             return false;
         }

@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>In a LastWriteWins store a state is a <i>register</i> (PROTOCOL rule 17): one version under a stamp, and nothing
  * else. Of two registers the later one is kept.
  *
- * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Immutable; versions ascend by dot.
+ * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Only whether it drops {@link
+ * ImportMarks#withoutReplaced the marked version of an import} can depend on the order, and the next merge spreads
+ * that as any replacement. Immutable; versions ascend by dot.
  */
 public final class KeyState {
     /** How many replaced writes a key remembers, to recognise late retries. */
@@ -293,9 +295,10 @@ public final class KeyState {
         }
         DottedSet knownToBoth = known.union(other.known);
         KnownWrites remembered = recentWith(other.recent, replaced);
-        return isTheirs && knownToBoth == other.known && remembered == other.recent
+        KeyState join = isTheirs && knownToBoth == other.known && remembered == other.recent
                 ? other // the usual case: the other state is newer and includes this one
                 : new KeyState(knownToBoth, merged, remembered);
+        return ImportMarks.withoutReplaced(join);
     }
 
     private KnownWrites recentWith(KnownWrites others, List<KnownWrite> replaced) {

@@ -1,5 +1,7 @@
-package dev.stator.node.message;
+package dev.stator.node.version;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +23,26 @@ public final class ImportMarks {
 
     public static boolean isIncomplete(String contentType) {
         return contentType.endsWith(INCOMPLETE);
+    }
+
+    /**
+     * Drops each marked version whose write was replaced under another dot (PROTOCOL rule 12). An import writes it with
+     * a fixed context, so it cannot have replaced its own successor. Earlier releases also let plain puts store the
+     * mark, and two of these can replace each other, so the last versions of a key stay.
+     */
+    static KeyState withoutReplaced(KeyState state) {
+        if (state.live().size() < 2) {
+            return state;
+        }
+        Set<Dot> replaced = new HashSet<>();
+        for (Version version : state.live()) {
+            Sibling sibling = version.sibling();
+            if (isIncomplete(sibling.contentType())
+                    && state.recent().stream().map(KnownWrite::identity).anyMatch(sibling.identity()::equals)) {
+                replaced.add(version.dot());
+            }
+        }
+        return replaced.isEmpty() || replaced.size() == state.live().size() ? state : state.without(replaced);
     }
 
     /** Returns the type that a put stores. A client that writes back the type of a get must not keep the mark alive. */
