@@ -40,7 +40,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class FakeStore implements AutoCloseable {
     /** A recorded request. */
-    record Asked(String method, String path, String context, String type, String body) {}
+    public record Asked(String method, String path, String context, String type, String body) {}
 
     @SuppressWarnings("TimeInStaticInitializer") // TLS reads the clock, and the authority outlasts any run
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create("test", Instant.now());
@@ -80,14 +80,18 @@ public final class FakeStore implements AutoCloseable {
     }
 
     /** The first request of a JVM loads so many classes that it can time out on a busy machine. */
-    private void warmUp() throws IOException, InterruptedException {
-        ClientConfig config = ClientConfig.of(List.of(Address.parse(url())), Files.readString(ca))
-                .withoutRing()
-                .withPatience(new Patience(Duration.ofMinutes(2), warning -> {}));
-        try (StatorClient client = StatorClient.open(config)) {
+    private void warmUp() throws InterruptedException {
+        try (StatorClient client = patientClient()) {
             client.blocking().put(Key.of("first"), new byte[1]);
         }
         asked.clear();
+    }
+
+    public StatorClient patientClient() {
+        String authority = AUTHORITY.credential().certificatePem();
+        return StatorClient.open(ClientConfig.of(List.of(Address.parse(url())), authority)
+                .withoutRing()
+                .withPatience(new Patience(Duration.ofMinutes(2), warning -> {})));
     }
 
     private static SSLContext tls() {
@@ -183,7 +187,7 @@ public final class FakeStore implements AutoCloseable {
     }
 
     /** Returns the Stator-Ttl of the last request; empty without one. */
-    String ttl() {
+    public String ttl() {
         return ttl;
     }
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,21 +29,22 @@ import org.apache.commons.codec.digest.DigestUtils;
  * steps:
  *
  * <ol>
- *   <li>It puts the newest version, {@link Version#markedIncomplete marked as incomplete}. The mark tells a later
- *       import that this one was interrupted, and lets the store take more siblings than it usually does.
- *   <li>It puts the other versions.
+ *   <li>It puts the version that expires last, {@link Version#markedIncomplete marked as incomplete}. The mark tells a
+ *       later import that this one was interrupted, and lets the store take more siblings than it usually does.
+ *   <li>It puts all versions but the newest.
  *   <li>It puts the newest version in place of the marked one.
  * </ol>
  *
  * <p>An object that takes patches is written by one patch, which replaces what its context covers as a put does. The
- * object counts as the oldest sibling here, since it may be too large for the put with the mark. An object that is
- * too large for one patch is written as siblings are, in {@link ObjectParts}; an empty part then has the mark.
+ * object counts as the oldest sibling here. It may be too large for the put with the mark, which then has an empty
+ * part of it. An object that is too large for one patch is written as siblings are, in {@link ObjectParts}.
  *
  * <p>A write id is a hash of context and version. So a put that is repeated, in this run or in the next one after an
  * interruption, is the same write; after a delete it is a new one. Nodes raise their limits only for this exact form of
  * ID (docs/IMPORT.md).
  */
 final class KeyImport {
+    private static final Duration TTL_MIN = Duration.ofSeconds(1);
     private static final Duration TTL_MAX = Duration.ofDays(3_650);
 
     private final BatchingClient client;
@@ -101,22 +103,34 @@ final class KeyImport {
         if (versions.size() == 1) {
             return putFrom(1, seen, seen);
         }
-        return put(versions.get(0).markedIncomplete(), seen, withMarked -> putFrom(1, seen, withMarked));
+        Version last = lastToExpire();
+        Version marked = (last.fields().isPresent() ? ObjectParts.emptyPart(last) : last).markedIncomplete();
+        return putUnlessExpired(marked, seen, withMarked -> putFrom(1, seen, withMarked));
     }
 
-    /** Puts the versions from this index on, and then the newest. */
+    private Version lastToExpire() {
+        return Collections.max(
+                versions, Comparator.comparing(version -> version.expires().orElse(Instant.MAX)));
+    }
+
+    /** Puts the versions from this index on, and then the newest, which replaces the mark even if it has expired. */
     private CompletableFuture<KeyResult> putFrom(int index, Context seen, Context ofNewest) {
-        return index < versions.size()
-                ? put(versions.get(index), seen, any -> putFrom(index + 1, seen, ofNewest))
-                : put(versions.get(0), ofNewest, any -> CompletableFuture.completedFuture(KeyResult.Done.WRITTEN));
+        if (index < versions.size()) {
+            return putUnlessExpired(versions.get(index), seen, any -> putFrom(index + 1, seen, ofNewest));
+        }
+        CompletableFuture<KeyResult> written = CompletableFuture.completedFuture(KeyResult.Done.WRITTEN);
+        return lastToExpire().isExpired(clock.instant()) ? written : put(versions.get(0), ofNewest, any -> written);
+    }
+
+    /** A version may expire while other keys or versions are written. */
+    private CompletableFuture<KeyResult> putUnlessExpired(
+            Version version, Context seen, Function<Context, CompletableFuture<KeyResult>> next) {
+        return version.isExpired(clock.instant()) ? next.apply(seen) : put(version, seen, next);
     }
 
     /** @param next gets a context that also covers this version */
     private CompletableFuture<KeyResult> put(
             Version version, Context seen, Function<Context, CompletableFuture<KeyResult>> next) {
-        if (version.isExpired(clock.instant())) { // while other keys or versions were written
-            return next.apply(seen);
-        }
         byte[] body =
                 version.fields().map(fields -> fields.patch(version.value())).orElse(version.value());
         WriteOptions options;
@@ -145,8 +159,13 @@ final class KeyImport {
                 .withWriteId(writeId(seenBefore, version.expires(), type, body));
         // Older nodes use the TTL, and the oldest ones would keep the value for ever without it.
         return version.expires()
-                .map(end -> options.withExpiry(end).withTtl(Duration.between(clock.instant(), end)))
+                .map(end -> options.withExpiry(end).withTtl(ttlUntil(end)))
                 .orElse(options);
+    }
+
+    private Duration ttlUntil(Instant end) {
+        Duration left = Duration.between(clock.instant(), end);
+        return left.compareTo(TTL_MIN) < 0 ? TTL_MIN : left;
     }
 
     private static String writeId(Context context, Optional<Instant> expires, String type, byte[] body) {

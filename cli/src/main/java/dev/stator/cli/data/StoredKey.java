@@ -81,7 +81,10 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
         return lacksFields ? KeyResult.Done.KEPT_WITHOUT_FIELDS : KeyResult.Done.KEPT;
     }
 
-    /** The parts of a large object give an object that the file does not have. The mark keeps patches away from it. */
+    /**
+     * Expiries do not count: the key may have been renewed, and a TTL in a file begins anew with each import. The parts
+     * of a large object give an object that the file does not have. The mark keeps patches away from it.
+     */
     private boolean isInterruptedImportOf(List<Version> file, Instant now) {
         List<Version> objects =
                 file.stream().filter(version -> version.fields().isPresent()).toList();
@@ -89,13 +92,17 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
                 .map(Version::markedIncomplete)
                 .toList();
         List<Version> unmarked = new ArrayList<>(versions);
-        if (!unmarked.removeIf(version -> marked.stream().anyMatch(other -> version.isSame(other, now)))) {
+        if (!unmarked.removeIf(version -> hasContent(marked, version, now))) {
             return false;
         }
         if (objects.stream().anyMatch(object -> ObjectParts.of(object).size() > 1)) {
             unmarked.removeIf(version -> version.fields().isPresent());
         }
-        return isWithin(unmarked, file, now);
+        return unmarked.stream().allMatch(version -> hasContent(file, version, now));
+    }
+
+    private static boolean hasContent(List<Version> all, Version one, Instant now) {
+        return all.stream().anyMatch(other -> one.hasSameContent(other, now));
     }
 
     private boolean isWithin(List<Version> some, List<Version> all, Instant now) {

@@ -100,12 +100,17 @@ record Version(
 
     /** Returns whether a get shows both alike, whenever they were written. */
     boolean looksSame(Version other, Instant now) {
-        return contentType.equals(other.contentType)
-                && (Arrays.equals(value, other.value) || isShownAs(other, now) || other.isShownAs(this, now))
+        return hasSameContent(other, now)
                 && expires.isPresent() == other.expires.isPresent()
                 && expires.map(end -> Duration.between(end, other.expires.get()).abs())
                         .filter(apart -> apart.compareTo(CLOCKS_APART) > 0)
                         .isEmpty();
+    }
+
+    /** Returns whether a get shows both alike, whenever they were written and whenever they expire. */
+    boolean hasSameContent(Version other, Instant now) {
+        return contentType.equals(other.contentType)
+                && (Arrays.equals(value, other.value) || isShownAs(other, now) || other.isShownAs(this, now));
     }
 
     private boolean isShownAs(Version stored, Instant now) {

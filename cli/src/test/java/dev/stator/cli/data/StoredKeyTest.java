@@ -149,6 +149,22 @@ class StoredKeyTest {
                 .isEqualTo(KeyResult.Done.KEPT_WITHOUT_FIELDS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"B@9 a@9, WRITTEN", "B@9 d@9, KEPT", "b@9 a@9, KEPT"})
+    void interruptedImportIsRecognisedWithLaterExpiries(String store, KeyResult.Done result) {
+        StoredKey stored = new StoredKey(expiringAt(900, store), new Context("seen"), true);
+
+        assertThat(stored.importing(expiringAt(600, "a@5 b@5 c@5"), false, Instant.EPOCH))
+                .isEqualTo(result);
+    }
+
+    private static List<Version> expiringAt(long second, String text) {
+        Optional<Instant> end = Optional.of(Instant.ofEpochSecond(second));
+        return versions(text).stream()
+                .map(version -> new Version(version.value(), version.contentType(), version.modified(), end))
+                .toList();
+    }
+
     private static List<Version> carts(String kinds) {
         Version cart = json("{\"jam\":1,\"tea\":2}");
         return Stream.of(kinds.split(" "))
