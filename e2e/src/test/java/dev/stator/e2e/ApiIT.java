@@ -80,7 +80,9 @@ class ApiIT {
         }
     }
 
+    /** Each of these large requests must end within a timeout, which needs processors to spare. */
     @Nested
+    @Tag("alone")
     class LargeObjects extends LargeObjectCases {
         LargeObjects() {
             super(cluster);
