@@ -28,21 +28,23 @@ public final class ImportMarks {
     /**
      * Drops each marked version whose write was replaced under another dot (PROTOCOL rule 12). An import writes it with
      * a fixed context, so it cannot have replaced its own successor. Earlier releases also let plain puts store the
-     * mark, and two of these can replace each other, so the last versions of a key stay.
+     * mark, and two of these can replace each other, so nothing is dropped if several writes are concerned.
      */
     static KeyState withoutReplaced(KeyState state) {
         if (state.live().size() < 2) {
             return state;
         }
         Set<Dot> replaced = new HashSet<>();
+        Set<WriteIdentity> writes = new HashSet<>();
         for (Version version : state.live()) {
             Sibling sibling = version.sibling();
             if (isIncomplete(sibling.contentType())
-                    && state.recent().stream().map(KnownWrite::identity).anyMatch(sibling.identity()::equals)) {
+                    && !KnownWrites.of(state.recent()).of(sibling.identity()).isEmpty()) {
+                writes.add(sibling.identity());
                 replaced.add(version.dot());
             }
         }
-        return replaced.isEmpty() || replaced.size() == state.live().size() ? state : state.without(replaced);
+        return writes.size() == 1 && replaced.size() < state.live().size() ? state.without(replaced) : state;
     }
 
     /** Returns the type that a put stores. A client that writes back the type of a get must not keep the mark alive. */

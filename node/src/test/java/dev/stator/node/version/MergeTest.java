@@ -29,6 +29,14 @@ class MergeTest {
         KeyState merged = inTurn("A", one, two).merge(inTurn("B", two, one));
 
         assertThat(merged.values()).extracting(Version::sibling).containsExactlyInAnyOrder(one, two);
+
+        Sibling third = Spelled.value(new WriteIdentity(3), Notation.TIME, "", 3, new byte[0]);
+        KeyState concurrent = KeyState.EMPTY
+                .put(CausalContext.EMPTY, third, Notation.actor("C"))
+                .state();
+        assertThat(merged.merge(concurrent).values())
+                .extracting(Version::sibling)
+                .containsExactlyInAnyOrder(one, two, third);
     }
 
     private static KeyState inTurn(String node, Sibling first, Sibling second) {
