@@ -44,7 +44,6 @@ import org.apache.commons.codec.digest.DigestUtils;
  * ID (docs/IMPORT.md).
  */
 final class KeyImport {
-    private static final Duration TTL_MIN = Duration.ofSeconds(1);
     private static final Duration TTL_MAX = Duration.ofDays(3_650);
 
     private final BatchingClient client;
@@ -52,10 +51,10 @@ final class KeyImport {
     private final boolean replaces;
     private final InstantSource clock;
 
-    /** The versions that have not expired, the newest first. */
-    private final List<Version> live = new ArrayList<>(1);
+    /** The versions of the file that the store can keep, the newest first. */
+    private final List<Version> file = new ArrayList<>(1);
 
-    /** Those that are written: equal siblings become one version. */
+    /** Those that are written: expired ones are left out, and equal siblings become one version. */
     private final List<Version> versions = new ArrayList<>(1);
 
     /**
@@ -69,9 +68,9 @@ final class KeyImport {
         this.replaces = replaces;
         List<Version> sorted = new ArrayList<>(entry.versions());
         sorted.sort(Comparator.comparing(version -> version.modified().orElse(Instant.EPOCH)));
-        for (int i = sorted.size() - 1; i >= 0 && (keepsSiblings || live.isEmpty()); i--) {
-            if (!sorted.get(i).isExpired(clock.instant())) {
-                live.add(keepsSiblings ? sorted.get(i) : sorted.get(i).asPlain(clock.instant()));
+        for (int i = sorted.size() - 1; i >= 0 && (keepsSiblings || file.isEmpty()); i--) {
+            if (keepsSiblings || !sorted.get(i).isExpired(clock.instant())) {
+                file.add(keepsSiblings ? sorted.get(i) : sorted.get(i).asPlain(clock.instant()));
             }
         }
     }
@@ -83,14 +82,13 @@ final class KeyImport {
             return CompletableFuture.completedFuture(KeyResult.ofFailure(failed.status(), failed.reason()));
         }
         Instant now = clock.instant();
-        KeyResult.Done step =
-                live.isEmpty() ? KeyResult.Done.EXPIRED : stored.get().importing(live, replaces, now);
+        KeyResult.Done step = stored.get().importing(file, replaces, now);
         if (step != KeyResult.Done.WRITTEN) {
             return CompletableFuture.completedFuture(step);
         }
         List<Version> distinct = new ArrayList<>(1);
-        for (Version version : live) {
-            if (distinct.stream().noneMatch(other -> version.isSame(other, now))) {
+        for (Version version : file) {
+            if (!version.isExpired(now) && distinct.stream().noneMatch(other -> version.isSame(other, now))) {
                 distinct.add(version);
             }
         }
@@ -165,7 +163,7 @@ final class KeyImport {
 
     private Duration ttlUntil(Instant end) {
         Duration left = Duration.between(clock.instant(), end);
-        return left.compareTo(TTL_MIN) < 0 ? TTL_MIN : left;
+        return left.compareTo(Version.LIFETIME_MIN) < 0 ? Version.LIFETIME_MIN : left;
     }
 
     private static String writeId(Context context, Optional<Instant> expires, String type, byte[] body) {

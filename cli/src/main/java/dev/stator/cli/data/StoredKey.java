@@ -52,7 +52,7 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
     }
 
     /**
-     * Decides what an import does with the versions of a file. Pure.
+     * Decides what an import does with those versions of a file that have not expired. Pure.
      *
      * <ol>
      *   <li>A store that has all of them keeps what it has, unless it has more and the file replaces them.
@@ -65,19 +65,24 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
      * @param replaces whether the file's versions replace newer ones
      */
     KeyResult.Done importing(List<Version> file, boolean replaces, Instant now) {
-        boolean hasAll = isWithin(file, versions, now);
-        boolean hasNoMore = isWithin(versions, file, now) && versions.size() <= file.size(); // siblings may be equal
+        List<Version> live =
+                file.stream().filter(version -> !version.isExpired(now)).toList();
+        if (live.isEmpty()) {
+            return KeyResult.Done.EXPIRED;
+        }
+        boolean hasAll = isWithin(live, versions, now);
+        boolean hasNoMore = isWithin(versions, live, now) && versions.size() <= live.size(); // siblings may be equal
         boolean isCertain = knowsKinds || versions.stream().noneMatch(Version::isJson);
         if (hasAll && ((hasNoMore && isCertain) || (!replaces && !isInterruptedImportOf(file, now)))) {
             return KeyResult.Done.SAME;
         }
-        boolean isNewer = newest(file).getEpochSecond() > newest(versions).getEpochSecond();
+        boolean isNewer = newest(live).getEpochSecond() > newest(versions).getEpochSecond();
         if (versions.isEmpty() || replaces || isNewer || isInterruptedImportOf(file, now)) {
             return KeyResult.Done.WRITTEN;
         }
         boolean lacksFields = versions.stream()
                 .filter(stored -> knowsKinds ? stored.fields().isPresent() : stored.isJson())
-                .anyMatch(stored -> file.stream().anyMatch(version -> version.hasFieldsBeyond(stored, now)));
+                .anyMatch(stored -> live.stream().anyMatch(version -> version.hasFieldsBeyond(stored, now)));
         return lacksFields ? KeyResult.Done.KEPT_WITHOUT_FIELDS : KeyResult.Done.KEPT;
     }
 

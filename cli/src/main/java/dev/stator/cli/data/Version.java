@@ -32,7 +32,7 @@ record Version(
     /** A longer content type may have no room for the parameter. */
     private static final int MARKED_TYPE_CHARS_MAX = 900;
 
-    private static final Duration LIFETIME_MIN = Duration.ofSeconds(1);
+    static final Duration LIFETIME_MIN = Duration.ofSeconds(1);
 
     /** An older release imports a TTL, whose end depends on how long the put takes, and on the clock of the node. */
     private static final Duration CLOCKS_APART = Duration.ofSeconds(10);

@@ -158,6 +158,17 @@ class StoredKeyTest {
                 .isEqualTo(result);
     }
 
+    /** The sibling a of the file has expired, and the key in the store was renewed. */
+    @ParameterizedTest
+    @CsvSource({"B@9 a@9, 300, WRITTEN", "b@9 a@9, 300, KEPT", "B@9 a@9, 700, EXPIRED"})
+    void interruptedImportIsRecognisedAfterASiblingHasExpiredInTheFile(String store, long now, KeyResult.Done result) {
+        StoredKey stored = new StoredKey(expiringAt(900, store), new Context("seen"), true);
+        List<Version> file = Stream.concat(expiringAt(100, "a@5").stream(), expiringAt(600, "b@5 c@5").stream())
+                .toList();
+
+        assertThat(stored.importing(file, false, Instant.ofEpochSecond(now))).isEqualTo(result);
+    }
+
     private static List<Version> expiringAt(long second, String text) {
         Optional<Instant> end = Optional.of(Instant.ofEpochSecond(second));
         return versions(text).stream()
