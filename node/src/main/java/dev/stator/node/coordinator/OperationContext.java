@@ -54,6 +54,7 @@ final class OperationContext {
 
     private static final long RESEND_MILLIS = 400;
     private static final long RESEND_MILLIS_STRAINED = 2_000;
+    private static final long RESEND_BYTES_PER_MILLI = 10_000;
     private static final long UNCONNECTED_PATIENCE_MILLIS = 500;
     private static final long ALIVE_PATIENCE_MILLIS = 2000;
 
@@ -326,6 +327,11 @@ final class OperationContext {
     /** While all operations are slow, sending again, or to more nodes, would only make them slower. */
     long resendMillis() {
         return limit.isStrained() ? RESEND_MILLIS_STRAINED : RESEND_MILLIS;
+    }
+
+    /** A large record takes longer to send and to write, and a second copy would delay the first. */
+    long resendMillis(long recordBytes) {
+        return Math.min(RESEND_MILLIS_STRAINED, resendMillis() + recordBytes / RESEND_BYTES_PER_MILLI);
     }
 
     /** How long to wait for a replica before another one is asked. */

@@ -16,9 +16,9 @@ import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *       the state as a hint, if quorums are sloppy. If that one cannot keep it, the one after it does.
  *   <li>A node counts once it holds the state durably, and this node after its own fsync. While W owners are in reach,
  *       hints count only after a pause, since reads see at once what owners have acknowledged.
- *   <li>With W disks the write is acknowledged. Until the deadline, owners without an answer get it again.
+ *   <li>With W disks the write is acknowledged. Until the deadline, owners without an answer get it again. An answer
+ *       to an earlier request still counts, since a slow disk may be late for each of them.
  * </ol>
  *
  * <p>{@link #deliver} leaves out the first step: under a newer ring, the state goes to this node as to any other.
@@ -62,7 +63,7 @@ final class ReplicaWrites implements WritePhase {
     private final Next next;
     private final PutDecision decision;
     private final FallbackAssignment fallbacks;
-    private final Map<RequestId, DiskId> sent = new HashMap<>(4);
+    private final Set<RequestId> sent = new HashSet<>(4); // without a reply yet
 
     private @Nullable Records here; // where this node has written the state by itself
     private Timers.Timer timer = Timers.Timer.NONE;
@@ -169,7 +170,7 @@ final class ReplicaWrites implements WritePhase {
                 }
             }
         }
-        long resend = context.resendMillis();
+        long resend = context.resendMillis(state.valueSize());
         boolean isHurried = stage == Stage.OWNERS_COUNT && !context.limit.isStrained();
         wakeAfter(isHurried ? Math.max(PATIENCE_MILLIS_MIN, Math.min(resend, 2 * context.hedgeMillis())) : resend);
     }
@@ -182,7 +183,7 @@ final class ReplicaWrites implements WritePhase {
     private void send(DiskId diskId, KeyState toSend) {
         Calls.Ask ask = diskId.equals(context.self()) ? null : Calls.Ask.WRITE;
         RequestId id = context.calls.open(diskId, ask, reply -> replied(diskId, reply));
-        sent.put(id, diskId);
+        sent.add(id);
         boolean isHandoff = !route.readers().contains(context.self());
         int timeout = context.remainingMillis(deadline);
         context.send(diskId, new Request.Write(id, route.fence(), key, timeout, toSend, isHandoff));
@@ -200,7 +201,7 @@ final class ReplicaWrites implements WritePhase {
         DiskId fallback = fallbacks.appointNext(owner);
         if (fallback != null) {
             RequestId id = context.calls.open(fallback, reply -> repliedFor(owner, fallback, reply));
-            sent.put(id, fallback);
+            sent.add(id);
             context.send(fallback, new Request.Hint(id, route.fence(), key, context.remainingMillis(deadline), state));
         }
     }
@@ -240,7 +241,7 @@ final class ReplicaWrites implements WritePhase {
         if (reply instanceof Reply.Kept) {
             decision.addHint(fallback);
             endIfEnough();
-        } else if (!endsAsStale(reply) && !isStopped) {
+        } else if (!endsAsStale(reply) && !isStopped && fallback.equals(fallbacks.of(owner))) {
             fallbacks.failed(owner);
             askToStandIn(owner);
         }
@@ -297,7 +298,7 @@ final class ReplicaWrites implements WritePhase {
         }
         if (stage == Stage.OWNERS_COUNT) {
             stage = Stage.HINTS_COUNT;
-            wakeAfter(context.resendMillis());
+            wakeAfter(context.resendMillis(state.valueSize()));
             endIfEnough();
             for (DiskId diskId : route.placement().writers()) {
                 if (stage != Stage.ENDED && !isWrittenHere(diskId) && !decision.hasKept(diskId)) {
@@ -306,7 +307,6 @@ final class ReplicaWrites implements WritePhase {
             }
             return;
         }
-        forgetSent();
         fallbacks.retry();
         for (DiskId diskId : route.placement().writers()) {
             if (!isWrittenHere(diskId) && !decision.hasKept(diskId) && !isStoodInFor(diskId)) {
@@ -345,15 +345,9 @@ final class ReplicaWrites implements WritePhase {
     @Override
     public void stop() {
         isStopped = true;
-        forgetSent();
+        sent.forEach(context.calls::forget);
+        sent.clear();
         timer.cancel();
         onStop.run();
-    }
-
-    private void forgetSent() {
-        for (RequestId id : sent.keySet()) {
-            context.calls.forget(id);
-        }
-        sent.clear();
     }
 }

@@ -327,6 +327,7 @@ public final class Story {
         int metadataPages;
         Set<DiskId> olderNodes = Set.of();
         long readMillis; // of each read of a record
+        long fsyncMillis;
         private int generation;
         private long clockMillis;
         private boolean isClockOff;
@@ -710,7 +711,7 @@ public final class Story {
                     }
                 });
                 progress.applied();
-                (fsyncsWait ? waitingWrites : ready).add(progress::durable);
+                fsync(progress);
             });
         }
 
@@ -718,12 +719,20 @@ public final class Story {
         public void sync(Progress progress) {
             Runnable work = () -> {
                 progress.applied();
-                (fsyncsWait ? waitingWrites : ready).add(progress::durable);
+                fsync(progress);
             };
             if (syncsWait) {
                 waitingWrites.add(work);
             } else {
                 onDisk(work);
+            }
+        }
+
+        private void fsync(Progress progress) {
+            if (fsyncMillis > 0) {
+                after(fsyncMillis, progress::durable);
+            } else {
+                (fsyncsWait ? waitingWrites : ready).add(progress::durable);
             }
         }
 
