@@ -22,6 +22,7 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -95,8 +96,9 @@ public final class InternodeServer {
         @Override
         protected void handshakeFailure(ChannelHandlerContext ctx, Throwable cause) {
             Channel channel = ctx.channel();
-            if (wire.oncePerPeer().isNew(hostOf(channel), "TLS " + cause.getMessage())) {
-                LOG.warn("TLS handshake failed from={} why=\"{}\"", channel.remoteAddress(), cause.getMessage());
+            String why = Objects.requireNonNullElse(cause.getMessage(), "the connection was closed");
+            if (wire.oncePerPeer().isNew(hostOf(channel), "TLS " + why)) {
+                LOG.warn("TLS handshake failed from={} why=\"{}\"", channel.remoteAddress(), why);
             }
             wire.count(WireEvent.TLS_FAILED);
             ctx.close();
