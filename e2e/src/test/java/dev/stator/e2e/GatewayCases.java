@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -268,6 +269,7 @@ abstract class GatewayCases {
     }
 
     @Test
+    @Tag("alone") // an attempt has five seconds for 16 MiB, which needs processors to spare
     void largestValueAndLargeBatchesPass() throws IOException {
         byte[] largest = new byte[16 << 20];
         new Random(1).nextBytes(largest);
