@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code e2e/soak} on a small store, as a user does. */
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SoakIT {
     private static final int SECONDS_MAX = 1_800;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test

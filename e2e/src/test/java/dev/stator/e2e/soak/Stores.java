@@ -47,10 +47,14 @@ final class Stores {
         return new LocalStore(commands, withEnvironment(launcher), directory.resolve(name));
     }
 
-    /** The heap and the direct buffers have the shares of the limit that they have in a pod. */
+    /**
+     * The heap and the direct buffers have the shares of the limit that they have in a pod. A command has a lower
+     * priority than the clients, since both use one share of CPU, and requests would time out before they are sent.
+     */
     private List<String> withEnvironment(String launcher) {
         long memory = settings.memoryBytes();
         return List.of(
+                "nice",
                 "env",
                 "STATOR_NODE_JAVA_OPTS=-Xmx" + (memory * 40 / 100 >> 20) + "m -XX:MaxDirectMemorySize="
                         + (memory * 24 / 100 >> 20) + "m @" + javaOptions,
