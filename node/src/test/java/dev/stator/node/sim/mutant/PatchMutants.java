@@ -28,11 +28,11 @@ final class PatchMutants {
                     .in("version/FieldObject", "versions.size() == 1 || !isObject(first)", "versions.size() > 0"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
-                    .foundBy(331)
+                    .foundBy(559)
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a delete hides all attempts of a field", "patch's other attempt outlasts a delete")
                     .among("PATCHES")
-                    .foundBy(1662)
+                    .foundBy(2043)
                     .in(
                             "version/FieldChange",
                             "tombstone(FieldRole.REMOVED, old)",
