@@ -13,7 +13,8 @@ public record Release(String commit) {
     static final Release THIRD = new Release("139007c");
     static final Release FOURTH = new Release("1600f8c");
     public static final Release FIFTH = new Release("c6b4fc2");
-    public static final Release LAST = new Release("b46ec85");
+    public static final Release SIXTH = new Release("b46ec85");
+    public static final Release LAST = new Release("661c68f");
 
     private static final int BUILD_SECONDS_MAX = 900;
 

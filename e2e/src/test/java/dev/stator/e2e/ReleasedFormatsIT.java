@@ -64,7 +64,7 @@ class ReleasedFormatsIT {
 
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"18b957b", "4f0c7bd", "139007c", "1600f8c", "c6b4fc2"})
+    @ValueSource(strings = {"18b957b", "4f0c7bd", "139007c", "1600f8c", "c6b4fc2", "b46ec85"})
     void keysOfEarlierReleasesKeepTheirValues(String version) throws Exception {
         assertKeysKeepTheirValues(version);
     }
@@ -120,7 +120,11 @@ class ReleasedFormatsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"c6b4fc2, full, keys-of-full.json", "c6b4fc2, incremental, keys.json", "b46ec85, incremental, keys.json"
+    @CsvSource({
+        "c6b4fc2, full, keys-of-full.json",
+        "c6b4fc2, incremental, keys.json",
+        "b46ec85, incremental, keys.json",
+        "661c68f, incremental, keys.json"
     })
     void eachBackupOfAReleasedChainIsRestored(String version, String name, String keys) throws Exception {
         unpack(version);

@@ -74,8 +74,8 @@ class ExpressSessionIT {
     }
 
     @Test
-    void instancesOfTheLastReleaseShareTheirSessions(@TempDir Path checkout) throws Exception {
-        Release.LAST.checkOut(checkout);
+    void instancesOfAReleaseWithoutTheIndexShareTheirSessions(@TempDir Path checkout) throws Exception {
+        Release.SIXTH.checkOut(checkout);
         ExpressShop released = ExpressShop.install(directory, checkout);
         try (Instances instances = Instances.start(directory, released.on(store), shop.on(store))) {
             MixedAdapters.check(instances);

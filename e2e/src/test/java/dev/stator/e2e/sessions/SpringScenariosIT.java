@@ -50,9 +50,9 @@ class SpringScenariosIT {
     }
 
     @Test
-    void instancesOfTheLastReleaseShareTheirSessions() throws Exception {
+    void instancesOfAReleaseWithoutTheIndexShareTheirSessions() throws Exception {
         SpringShop shop = SpringShop.withStator(directory, BOOT_4);
-        SpringShop released = shop.withAdapterOf(Release.LAST, directory);
+        SpringShop released = shop.withAdapterOf(Release.SIXTH, directory);
         try (SessionStore store = SessionStore.up(directory);
                 Instances instances = Instances.start(directory, released.on(store), shop.on(store, INDEX))) {
             MixedAdapters.check(instances);
