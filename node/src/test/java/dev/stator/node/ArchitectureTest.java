@@ -96,6 +96,21 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry("system", Set.of("port", "kernel")),
             Map.entry("config", Set.of("kernel", "http")),
             Map.entry(
+                    "warmup",
+                    Set.of(
+                            "version",
+                            "message",
+                            "port",
+                            "view",
+                            "kernel",
+                            "wire",
+                            "http.message",
+                            "http.connection",
+                            "http",
+                            "http.admin",
+                            "tls",
+                            "config")),
+            Map.entry(
                     "metrics",
                     Set.of(
                             "message",
@@ -153,7 +168,7 @@ class ArchitectureTest extends ArchitectureRules {
     @Test
     void librariesAreUsedOnlyInTheirPackages() {
         onlyIn(named("rocks"), "org.rocksdb..").check(moduleClasses());
-        onlyIn(named("http", "wire", "linkwire", "tls", "system", "metrics", "control", ""), "io.netty..")
+        onlyIn(named("http", "wire", "linkwire", "tls", "system", "metrics", "control", "warmup", ""), "io.netty..")
                 .check(moduleClasses());
         onlyIn(named("http", "wire", "control"), "com.fasterxml..").check(moduleClasses());
     }
