@@ -62,6 +62,10 @@ public record DataSet(long keys, int valueBytes, int partitions) {
 
     /** Hints are off, so that only a comparison finds what a node has missed. */
     String manifest(int nodes) {
+        return manifestWithHints(nodes) + "  hintedHandoff: {maxBytesPerNode: \"0\"}\n";
+    }
+
+    String manifestWithHints(int nodes) {
         return """
                 apiVersion: stator.dev/v1alpha1
                 kind: KeyValueStore
@@ -69,7 +73,6 @@ public record DataSet(long keys, int valueBytes, int partitions) {
                 spec:
                   replication: {factor: 3, readQuorum: 2, writeQuorum: 2}
                   partitions: %d
-                  hintedHandoff: {maxBytesPerNode: "0"}
                   nodePools:
                   - {name: std, replicas: %d, capacityWeight: 100, storage: {size: 1Ti}}
                 """.formatted(partitions, nodes);

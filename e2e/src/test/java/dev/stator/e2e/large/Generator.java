@@ -88,6 +88,10 @@ public final class Generator {
         return latencyMicros.getIntervalHistogram();
     }
 
+    String lastError() {
+        return lastError;
+    }
+
     /** Returns how many requests have failed since the last call. */
     long takeFailed() {
         return failed.getAndSet(0);

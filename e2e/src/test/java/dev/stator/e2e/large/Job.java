@@ -19,6 +19,7 @@ enum Job {
     FILL,
     REGION_RETURNS,
     LATENCY,
+    RESTARTS,
     IMPORT,
     BATCH,
     BACKUP,
@@ -62,6 +63,7 @@ enum Job {
             case FILL -> FillJob.run(run);
             case REGION_RETURNS -> RegionReturnsJob.run(run);
             case LATENCY -> LatencyJob.run(run);
+            case RESTARTS -> RestartsJob.run(run);
             case IMPORT -> ImportJob.run(run);
             case BATCH -> BatchJob.run(run);
             case BACKUP -> BackupJob.run(run);

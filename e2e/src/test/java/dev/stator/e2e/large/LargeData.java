@@ -48,6 +48,9 @@ public final class LargeData implements Callable<Integer> {
     @Option(names = "--phase-seconds", paramLabel = "N", description = "The length of a phase with users.")
     private int phaseSeconds = 30;
 
+    @CommandLine.Mixin
+    private RestartOptions restarts = new RestartOptions();
+
     @Option(names = "--wait-minutes", paramLabel = "N", description = "A job fails after one wait of this length.")
     private int waitMinutes = 60;
 
@@ -63,7 +66,9 @@ public final class LargeData implements Callable<Integer> {
     private LargeData() {}
 
     public static void main(String[] words) {
-        System.exit(new CommandLine(new LargeData()).execute(words));
+        System.exit(new CommandLine(new LargeData())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(words));
     }
 
     @Override
@@ -77,6 +82,7 @@ public final class LargeData implements Callable<Integer> {
                     program.toAbsolutePath().normalize().resolve("stator"),
                     keep.toAbsolutePath().normalize(),
                     Duration.ofSeconds(phaseSeconds),
+                    restarts,
                     new Waiting(Duration.ofMinutes(waitMinutes)),
                     new Report(isJson));
         } catch (IllegalArgumentException e) {

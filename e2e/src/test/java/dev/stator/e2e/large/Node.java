@@ -18,6 +18,10 @@ public record Node(String name, long pid, String url, String admin, Path data) {
         return JSON.readTree(AdminPage.read(admin + "/status").orElse("{}"));
     }
 
+    boolean isReady() {
+        return AdminPage.read(admin + "/readyz").isPresent();
+    }
+
     /** Returns no samples if the node does not answer. */
     public Metrics metrics() {
         return new Metrics(AdminPage.read(admin + "/metrics").orElse(""));

@@ -40,11 +40,20 @@ public final class Proc {
 
     /** Returns empty if the process has ended. */
     public static Optional<ProcessUsage> usage(long pid) {
+        return usage(file(pid, ""));
+    }
+
+    /** Returns empty if the thread has ended. */
+    public static Optional<ProcessUsage> usage(long pid, String thread) {
+        return usage(file(pid, "task").resolve(thread));
+    }
+
+    private static Optional<ProcessUsage> usage(Path directory) {
         try {
             return Optional.of(usage(
-                    Files.readString(file(pid, "stat")),
-                    Files.readString(file(pid, "io")),
-                    Files.readString(file(pid, "status"))));
+                    Files.readString(directory.resolve("stat")),
+                    Files.readString(directory.resolve("io")),
+                    Files.readString(directory.resolve("status"))));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -66,7 +75,7 @@ public final class Proc {
 
     /** Returns whether the command line of a process has this path. A pid from a file may be another process's. */
     public static boolean names(long pid, Path path) {
-        return contains(file(pid, "cmdline"), path.toString());
+        return textOf(file(pid, "cmdline")).contains(path.toString());
     }
 
     public static boolean isThere() {
@@ -134,10 +143,10 @@ public final class Proc {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1), 16);
     }
 
-    /** Returns the ids of a process's threads that have this text in their names. */
-    public static List<String> threads(long pid, String text) throws IOException {
+    /** Returns the ids of a process's threads that have one of these texts in their names. */
+    public static List<String> threads(long pid, List<String> texts) throws IOException {
         try (Stream<Path> threads = Files.list(file(pid, "task"))) {
-            return threads.filter(thread -> contains(thread.resolve("comm"), text))
+            return threads.filter(thread -> texts.stream().anyMatch(textOf(thread.resolve("comm"))::contains))
                     .map(thread -> thread.getFileName().toString())
                     .toList();
         }
@@ -147,11 +156,11 @@ public final class Proc {
         return ROOT.resolve(Long.toString(pid)).resolve(name);
     }
 
-    private static boolean contains(Path file, String text) {
+    private static String textOf(Path file) {
         try {
-            return Files.readString(file).contains(text);
+            return Files.readString(file);
         } catch (IOException e) { // the process or thread has ended
-            return false;
+            return "";
         }
     }
 

@@ -11,13 +11,23 @@ import java.time.Duration;
  * @param keep holds a directory for each data set
  * @param phase the longest phase of the job latency
  */
-record Run(DataSet data, Path launcher, Path keep, Duration phase, Waiting waiting, Report report) {
+record Run(
+        DataSet data,
+        Path launcher,
+        Path keep,
+        Duration phase,
+        RestartOptions restarts,
+        Waiting waiting,
+        Report report) {
     Run {
         if (!Files.isExecutable(launcher)) {
             throw new IllegalArgumentException("--program must name a checkout, but there is no " + launcher);
         }
         if (keep.toString().contains(",")) {
             throw new IllegalArgumentException("--keep must have no comma, since 'stator up --links' splits there");
+        }
+        if (restarts.rates.stream().anyMatch(rate -> rate < 1)) {
+            throw new IllegalArgumentException("--rates must be 1 or more");
         }
         if (phase.toSeconds() < 1) {
             throw new IllegalArgumentException("--phase-seconds must be 1 or more");

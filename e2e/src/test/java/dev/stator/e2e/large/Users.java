@@ -5,6 +5,7 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class Users implements AutoCloseable {
     private static final int WARM_UP_PHASES = 3;
 
     /** The requests that ended in a span of time. The latencies include those of failed requests. */
-    record Window(long requests, long failed, double p99Millis) {
+    record Window(long requests, long failed, double p99Millis, String lastError) {
         /** Returns the columns of a report, to which the caller may add. */
         Map<String, Object> details(double seconds) {
             Map<String, Object> details = new LinkedHashMap<>();
@@ -35,17 +36,15 @@ final class Users implements AutoCloseable {
         }
     }
 
-    private final StatorClient client;
-    private final DataSet data;
-    private final double readShare;
     private final Generator generator;
     private final Thread thread;
 
     private Users(StatorClient client, DataSet data, double readShare, Pace pace) {
-        this.client = client;
-        this.data = data;
-        this.readShare = readShare;
-        this.generator = new Generator(this::send, pace);
+        this(random -> send(client, data, readShare, random), pace);
+    }
+
+    private Users(Generator.Requests requests, Pace pace) {
+        this.generator = new Generator(requests, pace);
         this.thread = new Thread(generator::runUntilInterrupted, "users");
     }
 
@@ -57,6 +56,17 @@ final class Users implements AutoCloseable {
     /** Reads and puts in equal parts. */
     static Users atRate(StatorClient client, DataSet data, long perSecond) {
         return new Users(client, data, 0.5, Pace.fixed(perSecond)).started();
+    }
+
+    /** Reads and puts in equal parts. */
+    static Users atRate(PlainClient client, DataSet data, long perSecond) {
+        Generator.Requests requests = random -> {
+            long number = random.nextLong(data.keys());
+            return random.nextBoolean()
+                    ? client.send(HttpMethod.GET, DataSet.keyName(number), new byte[0])
+                    : client.send(HttpMethod.PUT, DataSet.keyName(number), data.value(number));
+        };
+        return new Users(requests, Pace.fixed(perSecond)).started();
     }
 
     /** Reads and puts in equal parts, as fast as the store answers. */
@@ -80,7 +90,11 @@ final class Users implements AutoCloseable {
     /** Returns the requests since the last call. */
     Window takeWindow() {
         Histogram window = generator.takeLatencyMicros();
-        return new Window(window.getTotalCount(), generator.takeFailed(), window.getValueAtPercentile(99) / 1e3);
+        return new Window(
+                window.getTotalCount(),
+                generator.takeFailed(),
+                window.getValueAtPercentile(99) / 1e3,
+                generator.lastError());
     }
 
     @Override
@@ -106,7 +120,8 @@ final class Users implements AutoCloseable {
         return this;
     }
 
-    private CompletableFuture<?> send(SplittableRandom random) {
+    private static CompletableFuture<?> send(
+            StatorClient client, DataSet data, double readShare, SplittableRandom random) {
         long number = random.nextLong(data.keys());
         Key key = data.key(number);
         CompletableFuture<?> answer =

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -33,17 +34,25 @@ final class Workspace extends WorkDirectory {
     }
 
     /** Returns a store that has no directory yet. */
-    synchronized MeasuredStore empty(String name) {
-        MeasuredStore store = new MeasuredStore(
-                commands, List.of(run.launcher().toString()), run.data()::manifest, path().resolve(name));
+    MeasuredStore empty(String name) {
+        return add(name, List.of(), run.data()::manifest);
+    }
+
+    private synchronized MeasuredStore add(String name, List<String> prefix, IntFunction<String> manifest) {
+        List<String> launcher = new ArrayList<>(prefix);
+        launcher.add(run.launcher().toString());
+        MeasuredStore store = new MeasuredStore(commands, launcher, manifest, path().resolve(name));
         stores.add(store);
         return store;
     }
 
     /** Returns a stopped copy of a kept store. */
-    synchronized MeasuredStore copy(String kept, String name) throws IOException {
+    MeasuredStore copy(String kept, String name) throws IOException {
+        return copy(kept, name, empty(name));
+    }
+
+    private synchronized MeasuredStore copy(String kept, String name, MeasuredStore store) throws IOException {
         requireOpen();
-        MeasuredStore store = empty(name);
         FileTrees.copy(run.directory().resolve(kept).resolve(name).toRealPath(), store.directory());
         return store;
     }
@@ -53,6 +62,18 @@ final class Workspace extends WorkDirectory {
         MeasuredStore store = copy(LoadJob.LOADED, LoadJob.STORE);
         store.up();
         store.settle();
+        return store;
+    }
+
+    /**
+     * Returns a running copy of the loaded store, with hinted handoff.
+     *
+     * @param prefix the words before each {@code stator} command
+     */
+    MeasuredStore loadedWithHints(List<String> prefix) throws IOException, InterruptedException {
+        MeasuredStore store =
+                copy(LoadJob.LOADED, LoadJob.STORE, add(LoadJob.STORE, prefix, run.data()::manifestWithHints));
+        store.up();
         return store;
     }
 
