@@ -24,7 +24,7 @@ record Compilers(List<Long> pids) {
     private boolean renice(int value) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("renice", Integer.toString(value), "-p"));
         for (long pid : pids) {
-            words.addAll(Proc.threads(pid, "CompilerThre"));
+            words.addAll(Proc.threads(pid, List.of("CompilerThre")));
         }
         return new ProcessBuilder(words)
                         .redirectErrorStream(true)

@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,6 +41,7 @@ final class Contender {
     private final Path directory;
     private final RunningCommands commands;
     private final Servers servers;
+    private final Map<Workload.Write, Background> backgrounds = new EnumMap<>(Workload.Write.class);
     private List<Long> pids = List.of();
     private @Nullable Client client;
     private volatile boolean isStartedHere;
@@ -135,7 +138,8 @@ final class Contender {
     /** Sends requests beside the {@link Probes}, and waits for the work that the nodes have deferred. */
     Turn takeTurn(Workload workload, Pace pace, Duration length, long requestsMin)
             throws IOException, InterruptedException {
-        try (Probes probes = new Probes(directory, servers.dataDirectories())) {
+        BackgroundThreads threads = new BackgroundThreads(pids);
+        try (Probes probes = new Probes(directory, servers.dataDirectories(), threads)) {
             long writtenBefore = writtenBytes();
             Turn sent = send(workload, pace, length, requestsMin);
             Interval time = Interval.last((long) (1e6 * sent.answers().seconds()));
@@ -143,8 +147,17 @@ final class Contender {
             Turn.Disk disk =
                     new Turn.Disk(probes.diskBytesMax() / (double) data.liveBytes(), writtenBytes() - writtenBefore);
             Tail tail = new Tail(time, sent.answers().slowest(), events(probes));
-            return new Turn(sent.answers(), sent.cpu(), deferredSeconds, disk, Optional.of(tail));
+            Background background =
+                    threads.take((1 - workload.readShare()) * sent.answers().served());
+            backgrounds.merge(workload.write(), background, Background::plus);
+            return new Turn(
+                    sent.answers(), sent.cpu(), deferredSeconds, disk, background, background, Optional.of(tail));
         }
+    }
+
+    /** Returns the flushes and compactions of all turns so far whose writes are of the kind of this workload's. */
+    Background backgroundOfAllLike(Workload workload) {
+        return backgrounds.getOrDefault(workload.write(), Background.NONE);
     }
 
     private long writtenBytes() {
@@ -169,7 +182,14 @@ final class Contender {
         CpuTimes before = CpuTimes.read(pids);
         Generator.Answers answers = Generator.run(
                 new WorkloadRequests(Objects.requireNonNull(client), data, workload), pace, length, requestsMin);
-        Turn turn = new Turn(answers, CpuTimes.read(pids).minus(before), 0, Turn.Disk.UNKNOWN, Optional.empty());
+        Turn turn = new Turn(
+                answers,
+                CpuTimes.read(pids).minus(before),
+                0,
+                Turn.Disk.UNKNOWN,
+                Background.NONE,
+                Background.NONE,
+                Optional.empty());
         if (answers.errors() > 0) {
             Progress.say("%s had %,d errors, the last: %s", name(), answers.errors(), answers.lastError());
         }

@@ -2,11 +2,15 @@ package dev.stator.e2e.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
+import dev.stator.e2e.large.Generator;
 import dev.stator.e2e.large.Pace;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 class DecisionsTest {
@@ -38,6 +42,32 @@ class DecisionsTest {
     void warmUpIsFlatWhenOnlyEarlyPeriodsGain() {
         assertThat(WarmUp.isFlat(List.of(900.0, 505.0, 495.0, 500.0, 510.0, 490.0, 500.0, 495.0, 505.0)))
                 .isTrue();
+    }
+
+    @Test
+    void costOfATurnDoesNotDependOnWhetherTheCompactionRanInIt() {
+        Background compaction = new Background(3, 30e6, 1_000);
+        Background none = new Background(0, 0, 500);
+        Background all = compaction.plus(none);
+
+        Turn writes = turnOfAThousandRequests(compaction).charged(all);
+        Turn halfReads = turnOfAThousandRequests(none).charged(all);
+
+        assertThat(writes.cpuMicros()).isCloseTo(1_000 + 2_000, within(1e-6));
+        assertThat(halfReads.cpuMicros()).isCloseTo(1_000 + 1_000, within(1e-6));
+        assertThat(halfReads.writtenBytesEach()).isCloseTo(1_000 + 10_000, within(1e-6));
+    }
+
+    /** The requests themselves take a second of processor time, and write a megabyte. */
+    private static Turn turnOfAThousandRequests(Background background) {
+        return new Turn(
+                new Generator.Answers(1, 1_000, 0, new Histogram(2), List.of(), ""),
+                new CpuTimes(1, 1 + background.seconds(), 0, 0, 0),
+                0,
+                new Turn.Disk(1, (long) (1e6 + background.writtenBytes())),
+                background,
+                background,
+                Optional.empty());
     }
 
     @Test

@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * Watches the machine during a turn, with threads that do almost nothing. One only sleeps, so it wakes late when the
- * host withholds the cores or this JVM pauses. One syncs a page on the disk of the nodes, and one measures their files.
+ * host withholds the cores or this JVM pauses. One syncs a page on the disk of the nodes, one measures their files, and
+ * one samples their {@link BackgroundThreads}.
  */
 final class Probes implements AutoCloseable {
     private static final long STALL_MICROS_MIN = 10_000;
     private static final long WAKE_MILLIS = 10;
     private static final long SYNC_MILLIS = 50;
     private static final long MEASURE_MILLIS = 500;
+    private static final long SAMPLE_MILLIS = 20_000;
 
     private interface Step {
         void take() throws IOException;
@@ -36,12 +38,13 @@ final class Probes implements AutoCloseable {
     private volatile String failure = "";
 
     /** @param data the directory of each node's data */
-    Probes(Path directory, List<Path> data) throws IOException {
+    Probes(Path directory, List<Path> data, BackgroundThreads background) throws IOException {
         page = new RandomAccessFile(directory.resolve("probe").toFile(), "rwd");
         threads = List.of(
                 every(WAKE_MILLIS, this::wake),
                 every(SYNC_MILLIS, this::sync),
-                every(MEASURE_MILLIS, () -> data.forEach(this::measure)));
+                every(MEASURE_MILLIS, () -> data.forEach(this::measure)),
+                every(SAMPLE_MILLIS, background::sample));
         threads.forEach(Thread::start);
     }
 

@@ -10,36 +10,43 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
  * Lets the systems take turns, and prints a row of a Markdown table for each turn and for the sums. A turn ends when
- * its system is quiet again, so that deferred work counts for that system and does not slow the next one.
+ * its system is quiet again, so that deferred work counts for that system and does not slow the next one. The
+ * rows appear after the last round, since each turn is charged with its share of the compactions of all.
  *
  * @param writesMin how many requests each system gets at least, in all rounds of the workload that only overwrites
  */
 record Rounds(List<Contender> systems, int count, Duration length, long writesMin) {
-    private static final String ROW = "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %11s | %7s | %7s | %8s | %7s | %6s |"
+    private static final String ROW = "| %-5s | %-10s | %-12s | %10s | %6s | %5s | %13s | %7s | %7s | %8s | %7s | %6s |"
             + " %4s | %10s | %12s | %6s | %6s |%n";
 
     /** Returns the rate of the slowest system under each workload. */
     Map<Workload, Double> run(String title, Map<Workload, Pace> paces) throws IOException, InterruptedException {
-        printHeader(title);
-        Map<String, Tail> tails = new LinkedHashMap<>();
         Map<Workload, List<List<Turn>>> rounds = new LinkedHashMap<>();
         for (int round = 1; round <= count; round++) {
             for (Map.Entry<Workload, Pace> entry : paces.entrySet()) {
-                List<Turn> turns = takeTurns(round, entry.getKey(), entry.getValue());
-                print(Integer.toString(round), entry.getKey(), turns);
-                if (entry.getValue().perSecond() > 0) {
-                    tails.putAll(tails(round, entry.getKey(), turns));
-                }
                 rounds.computeIfAbsent(entry.getKey(), workload -> new ArrayList<>())
-                        .add(turns);
+                        .add(takeTurns(round, entry.getKey(), entry.getValue()));
             }
         }
+        rounds.forEach((workload, all) -> all.replaceAll(turns -> charged(workload, turns)));
+        printHeader(title);
+        Map<String, Tail> tails = new LinkedHashMap<>();
+        paces.forEach((workload, pace) -> {
+            for (int round = 1; round <= count; round++) {
+                List<Turn> turns = Objects.requireNonNull(rounds.get(workload)).get(round - 1);
+                print(Integer.toString(round), workload, turns);
+                if (pace.perSecond() > 0) {
+                    tails.putAll(tails(round, workload, turns));
+                }
+            }
+        });
         Map<Workload, List<Turn>> sums = new LinkedHashMap<>();
         rounds.forEach((workload, all) ->
                 sums.put(workload, all.stream().reduce(Rounds::add).orElseThrow()));
@@ -73,6 +80,12 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
         return List.copyOf(turns.values());
     }
 
+    private List<Turn> charged(Workload workload, List<Turn> turns) {
+        return IntStream.range(0, turns.size())
+                .mapToObj(index -> turns.get(index).charged(systems.get(index).backgroundOfAllLike(workload)))
+                .toList();
+    }
+
     private Map<String, Tail> tails(int round, Workload workload, List<Turn> turns) {
         Map<String, Tail> tails = new LinkedHashMap<>();
         for (int index = 0; index < turns.size(); index++) {
@@ -97,7 +110,7 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
                 "Requests/s",
                 "CPU us",
                 "Ratio",
-                "Deferred us",
+                "Background us",
                 "p50 ms",
                 "p99 ms",
                 "p99.9 ms",
@@ -122,14 +135,14 @@ record Rounds(List<Contender> systems, int count, Duration length, long writesMi
                     figure(0, turn.perSecond()),
                     figure(0, turn.cpuMicros()),
                     figure(2, turn.cpuMicros() / turns.get(0).cpuMicros()),
-                    figure(0, turn.microsEach(turn.deferredSeconds())),
+                    figure(0, turn.microsEach(turn.background().seconds())),
                     figure(1, turn.latencyMillis(50)),
                     figure(1, turn.latencyMillis(99)),
                     figure(1, turn.latencyMillis(99.9)),
                     figure(1, turn.latencyMillis(100)),
                     turn.answers().errors(),
                     figure(2, turn.disk().peak()),
-                    figure(1, turn.disk().writtenBytes() / 1e3 / turn.answers().served()),
+                    figure(1, turn.writtenBytesEach() / 1e3),
                     figure(0, turn.microsEach(turn.cpu().generator())),
                     figure(2, turn.cpu().stolen() / turn.cpu().clock()),
                     figure(2, turn.cpu().others() / turn.cpu().clock()));

@@ -10,9 +10,18 @@ import org.HdrHistogram.Histogram;
  *
  * @param cpu the processor time while requests were sent
  * @param deferredSeconds the nodes' processor time from the last answer until they were quiet
+ * @param background the flushes and compactions that have run in this turn, which the other figures include
+ * @param charged those that count in their place: see {@link #charged(Background)}
  * @param tail empty for several turns, and during the warm-up
  */
-record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds, Disk disk, Optional<Tail> tail) {
+record Turn(
+        Generator.Answers answers,
+        CpuTimes cpu,
+        double deferredSeconds,
+        Disk disk,
+        Background background,
+        Background charged,
+        Optional<Tail> tail) {
     /**
      * @param peak the largest size of a node's files, divided by that of its keys and values
      * @param writtenBytes what all nodes have written to their disks
@@ -21,13 +30,25 @@ record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds, Dis
         static final Disk UNKNOWN = new Disk(0, 0);
     }
 
+    /**
+     * Returns this turn with its share of the flushes and compactions of all turns. A large compaction runs in one
+     * turn, but the writes of many have caused it.
+     */
+    Turn charged(Background ofAllTurns) {
+        return new Turn(answers, cpu, deferredSeconds, disk, background, ofAllTurns.shareOf(background.writes()), tail);
+    }
+
     double perSecond() {
         return answers.served() / answers.seconds();
     }
 
     /** Returns the nodes' processor time for each served request, with the work that they have deferred. */
     double cpuMicros() {
-        return microsEach(cpu.nodes() + deferredSeconds);
+        return microsEach(cpu.nodes() + deferredSeconds - background.seconds() + charged.seconds());
+    }
+
+    double writtenBytesEach() {
+        return (disk.writtenBytes() - background.writtenBytes() + charged.writtenBytes()) / answers.served();
     }
 
     double microsEach(double seconds) {
@@ -52,6 +73,8 @@ record Turn(Generator.Answers answers, CpuTimes cpu, double deferredSeconds, Dis
                 cpu.plus(other.cpu),
                 deferredSeconds + other.deferredSeconds,
                 new Disk(Math.max(disk.peak(), other.disk.peak()), disk.writtenBytes() + other.disk.writtenBytes()),
+                background.plus(other.background),
+                charged.plus(other.charged),
                 Optional.empty());
     }
 }
