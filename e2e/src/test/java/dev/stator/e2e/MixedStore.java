@@ -20,7 +20,7 @@ final class MixedStore implements AutoCloseable {
         this.directory = directory;
         this.javaOptions = Files.createFile(directory.resolve("java-options"));
         Shell released = Shell.in(directory, release.built());
-        released.set("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 @" + javaOptions);
+        released.set("STATOR_NODE_JAVA_OPTS", Shell.QUICK_START + " @" + javaOptions);
         this.cluster = Cluster.up(released, directory, Cluster.ofNodes(nodes));
     }
 

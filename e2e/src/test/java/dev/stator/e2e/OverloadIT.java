@@ -47,7 +47,7 @@ class OverloadIT {
         MachineFaults faults = MachineFaults.in(directory);
         faults.assumePossible();
         Map<String, String> variables = new HashMap<>(faults.variables());
-        variables.put("STATOR_NODE_JAVA_OPTS", "-XX:ActiveProcessorCount=1 -XX:TieredStopAtLevel=1");
+        variables.put("STATOR_NODE_JAVA_OPTS", "-XX:ActiveProcessorCount=1 " + Shell.QUICK_START);
         try (Cluster cluster = Cluster.upWith(variables, directory, Cluster.ofNodes(NODES));
                 StatorClient client = cluster.client();
                 StatorClient patient = cluster.patientClient();

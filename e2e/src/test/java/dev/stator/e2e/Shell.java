@@ -30,11 +30,12 @@ public final class Shell {
         }
     }
 
+    /** Nodes live for a minute, so their JVMs compile quickly rather than well, and do not warm up. */
+    public static final String QUICK_START = "-XX:TieredStopAtLevel=1 -Dstator.warmUpMillis=0";
+
     private final Path directory;
 
-    /** Nodes live for a minute, so their JVMs compile quickly rather than well. */
-    private final Map<String, String> environment =
-            new TreeMap<>(Map.of("STATOR_NODE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
+    private final Map<String, String> environment = new TreeMap<>(Map.of("STATOR_NODE_JAVA_OPTS", QUICK_START));
 
     /** Makes a shell without the launcher. */
     public Shell(Path directory) {

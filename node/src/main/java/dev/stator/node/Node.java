@@ -14,7 +14,6 @@ import dev.stator.node.http.admin.PrometheusTelemetry;
 import dev.stator.node.http.connection.Listener;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
-import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.Shard;
 import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Generation;
@@ -24,14 +23,12 @@ import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
-import dev.stator.node.port.Span;
 import dev.stator.node.rocks.RocksEngine;
 import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rocks.directory.DiskReserve;
 import dev.stator.node.rollback.DiskHistory;
 import dev.stator.node.rollback.GatedNetwork;
-import dev.stator.node.rollback.QuarantineAdvice;
 import dev.stator.node.system.AdaptiveBudget;
 import dev.stator.node.system.DiskGauge;
 import dev.stator.node.system.NettyLoop;
@@ -40,14 +37,16 @@ import dev.stator.node.system.SystemClock;
 import dev.stator.node.system.SystemRandomness;
 import dev.stator.node.tls.PemFiles;
 import dev.stator.node.tls.TlsContexts;
-import dev.stator.node.view.ClusterView;
+import dev.stator.node.warmup.ClientPort;
+import dev.stator.node.warmup.HttpServers;
+import dev.stator.node.warmup.WarmUp;
 import dev.stator.node.wire.Internode;
 import dev.stator.node.wire.LocalNode;
 import dev.stator.node.wire.Transport;
 import dev.stator.node.wire.WireSettings;
-import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.change.RebalanceSettings;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -59,7 +58,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -79,25 +77,21 @@ final class Node {
     private static final int LINKS_CHECK_SECONDS = 2;
     private static final int RESERVE_DIVISOR = 20;
     private static final int OPERATIONS_MAX = 4096;
-    private static final int PARTITIONS_SAMPLED = 16;
     private static final long UNREAD_MILLIS = 30_000;
     private static final long GRACE_MILLIS = 10_000;
     private static final long MIB = 1 << 20;
 
-    private final long startedMillis = System.currentTimeMillis();
     private final NodeConfig config;
     private final DataDirectory directory;
-    private final LocalNode self;
     private final RocksEngine engine;
     private final EventLoopGroup loops;
     private final EventLoopGroup adminLoops;
     private final Internode internode;
     private final Kernel kernel;
     private final LinksWatcher links;
-    private final List<Shard> shards;
     private final DiskGauge disk;
     private final DiskReserve reserve;
-    private final HttpServer http;
+    private final ClientPort clientPort;
     private final AdminServer admin;
     private volatile boolean isStopping;
 
@@ -126,7 +120,7 @@ final class Node {
 
         Clock clock = new SystemClock();
         Endpoint endpoint = new Endpoint(listeners.host(), listeners.httpPort(), listeners.internodePort());
-        self = new LocalNode(config.settings().clusterId(), directory.diskId(), endpoint);
+        LocalNode self = new LocalNode(config.settings().clusterId(), directory.diskId(), endpoint);
         internode = new Internode(
                 self,
                 WireSettings.DEFAULTS.withQueueBytesMax(capacity.queueBytes(shardCount)),
@@ -137,7 +131,7 @@ final class Node {
                 clock,
                 (thread, bug) -> onFatal.accept(bug));
 
-        shards = new ArrayList<>();
+        List<Shard> shards = new ArrayList<>();
         List<Kernel.ShardOnLoop> running = new ArrayList<>();
         List<Ports> ports = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
@@ -198,18 +192,35 @@ final class Node {
                         kernel)
                 .toCompletableFuture()
                 .get();
-        http = new HttpServer(
-                new Listener(loops, transport.server(), new InetSocketAddress(listeners.bind(), listeners.httpPort())),
+        StatusReader status =
+                new StatusReader(config, self, kernel, shards.get(0), engine, disk, links, () -> isStopping);
+        HttpServer.Limits limits = new HttpServer.Limits(capacity.bodyBytes(), capacity.bodyBytes(), UNREAD_MILLIS);
+        HttpServers servers = (address, gateway, metrics) -> new HttpServer(
+                new Listener(loops, transport.server(), address),
                 () -> tls.http().orElseThrow(),
-                kernel,
+                gateway,
                 kernel::view,
                 store,
-                telemetry,
-                new HttpServer.Limits(capacity.bodyBytes(), capacity.bodyBytes(), UNREAD_MILLIS));
+                metrics,
+                limits);
+        InetSocketAddress clientAddress = new InetSocketAddress(listeners.bind(), listeners.httpPort());
+        clientPort = new ClientPort(
+                config,
+                kernel,
+                internode.readyPeers(),
+                () -> servers.open(clientAddress, kernel, telemetry),
+                new WarmUp(
+                        kernel,
+                        servers,
+                        new Bootstrap().group(loops).channel(transport.channel()),
+                        store.maxValueBytes(),
+                        telemetry),
+                status::mayServe);
+        clientPort.start(directory.ring().isPresent());
         admin = new AdminServer(
                 new Listener(
                         adminLoops, transport.server(), new InetSocketAddress(listeners.bind(), listeners.adminPort())),
-                this::status,
+                () -> status.read(clientPort.isWarm()),
                 kernel,
                 store,
                 registry,
@@ -321,80 +332,6 @@ final class Node {
     }
 
     /**
-     * Depends on local facts only: if unreachable peers made a node unready, the loss of one rack would empty the
-     * Service. The operator takes a node that is cut off out of the Service, since it sees the others.
-     */
-    private NodeStatus status() {
-        List<String> notReady = new ArrayList<>();
-        Optional<ClusterView> view = kernel.view();
-        if (isStopping) {
-            notReady.add("the node is stopping");
-        }
-        if (view.isEmpty()) {
-            notReady.add("no ring was published yet");
-        } else if (view.get().ring().member(directory.diskId()).isEmpty()) {
-            notReady.add("this node's disk ID is not in the ring");
-        }
-        view.flatMap(now -> now.ring().member(directory.diskId()))
-                .filter(member -> !self.canBeWith(member.endpoint()))
-                .ifPresent(member -> notReady.add(
-                        "the ring names this node " + member.endpoint().host()
-                                + ", where its disk was copied from: it waits for the operator's next ring"));
-        Optional<NodeStatus.Quarantine> quarantine =
-                kernel.quarantine().map(why -> new NodeStatus.Quarantine(why, advice(view)));
-        if (quarantine.isPresent()) {
-            notReady.add("the node is quarantined: " + quarantine.get().reason() + "; "
-                    + quarantine.get().advice());
-        } else if (kernel.isAsking()) {
-            notReady.add("the node is asking its peers for its last generation, to detect a disk rollback");
-        }
-        return new NodeStatus(
-                config.name(),
-                directory.diskId(),
-                config.settings().clusterId(),
-                shards.get(0).incarnation(),
-                notReady.isEmpty(),
-                notReady,
-                view,
-                kernel.hints(),
-                kernel.holdsNeededHints() || engine.isDamaged(), // the hints of a damaged disk are unknown
-                kernel.treePairsDue(),
-                kernel.members(),
-                kernel.report(),
-                disk.last(),
-                partitionBytes(view),
-                links.seen(),
-                quarantine);
-    }
-
-    /** The average over some owned partitions, which all are about equally large. */
-    private long partitionBytes(Optional<ClusterView> view) {
-        List<Integer> owned = new ArrayList<>();
-        view.ifPresent(now -> {
-            for (int partition = 0; partition < now.ring().partitions(); partition++) {
-                if (now.ring().placement(partition).owners().contains(now.self())) {
-                    owned.add(partition);
-                }
-            }
-        });
-        int sampled = Math.min(owned.size(), PARTITIONS_SAMPLED);
-        long bytes = 0;
-        for (int i = 0; i < sampled; i++) {
-            int partition = owned.get(i * owned.size() / sampled);
-            bytes += engine.recordBytes(Span.of(partition, config.settings().partitions()));
-        }
-        return sampled == 0 ? 0 : bytes / sampled;
-    }
-
-    /** The advice for a quarantined node, which depends on the other members that it can reach. */
-    private String advice(Optional<ClusterView> view) {
-        Set<DiskId> heard = QuarantineAdvice.settled(kernel.members(), startedMillis, System.currentTimeMillis());
-        return view.map(now -> QuarantineAdvice.of(now, heard, config.settings().writeQuorum())
-                        .text())
-                .orElse(QuarantineAdvice.LATER);
-    }
-
-    /**
      * Reports the node as not ready, but serves requests for another {@code lingerMillis}, until load balancers know.
      * Then it answers pending requests, closes all connections and syncs the disk. Blocks for a limited time; not on a
      * loop.
@@ -402,11 +339,14 @@ final class Node {
     void close() throws InterruptedException, IOException {
         log.info("node stops lingerMillis={}", config.listeners().lingerMillis());
         isStopping = true;
-        if (config.listeners().lingerMillis() > 0) {
-            http.leave();
-            Thread.sleep(config.listeners().lingerMillis());
+        Optional<HttpServer> http = clientPort.stopOpening();
+        if (http.isPresent()) {
+            if (config.listeners().lingerMillis() > 0) {
+                http.get().leave();
+                Thread.sleep(config.listeners().lingerMillis());
+            }
+            http.get().close(GRACE_MILLIS);
         }
-        http.close(GRACE_MILLIS);
         CountDownLatch finished = new CountDownLatch(1);
         kernel.finishWrites(finished::countDown);
         if (!finished.await(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -2,6 +2,7 @@ package dev.stator.e2e.k8s;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.stator.e2e.Shell;
 import dev.stator.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class KubernetesStore {
     /** A field of a pool's template. Nodes that run for minutes gain nothing from the optimizing compiler. */
     static final String QUICK_START = "patch: {spec: {containers: [{name: node, env: "
-            + "[{name: JAVA_TOOL_OPTIONS, value: '-XX:TieredStopAtLevel=1'}]}]}}";
+            + "[{name: JAVA_TOOL_OPTIONS, value: '" + Shell.QUICK_START + "'}]}]}}";
 
     /** The fields of a pool whose pods start quickly, and fit on two cores beside the pods of all other tests. */
     static final String SMALL_PODS = "resources: {requests: {cpu: 25m}}, template: {" + QUICK_START + "}";

@@ -65,6 +65,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The file of the {@link RebalanceSettings}, if it exists, overrides maxConcurrentTransfers and targetP99Millis.
+ *
+ * <p>The system property stator.warmUpMillis limits the warm-up, and 0 turns it off (20000). A shorter limit makes a
+ * node ready sooner, and slower for its first clients. It is no key, since older releases refuse unknown keys.
  */
 public record NodeConfig(
         String name,
@@ -79,9 +82,16 @@ public record NodeConfig(
         RebalanceSettings rebalance,
         MountedFiles files) {
 
-    /** Where the node listens, and for how long after it was told to stop. */
+    /** Where the node listens, how long it may warm up first, and how long it listens after it was told to stop. */
     public record Listeners(
-            String host, String bind, int httpPort, int internodePort, int adminPort, int linkPort, int lingerMillis) {}
+            String host,
+            String bind,
+            int httpPort,
+            int internodePort,
+            int adminPort,
+            int linkPort,
+            int warmUpMillis,
+            int lingerMillis) {}
 
     /** What the node refuses to keep. */
     public record Limits(int maxValueBytes, int maxSiblings, long hintBytesMax, long diskCapacityBytes) {}
@@ -99,6 +109,8 @@ public record NodeConfig(
             Path links) {}
 
     private static final String VARIABLE_PREFIX = "STATOR_";
+    private static final String WARM_UP = "stator.warmUpMillis";
+    private static final int WARM_UP_MILLIS_MAX = 20_000;
     private static final long LIFETIME_MILLIS_MIN = 1_000;
     private static final long LIFETIME_MILLIS_MAX = 3_650L * 86_400_000;
 
@@ -185,6 +197,7 @@ public record NodeConfig(
                     integer("internode.port", 7000, 1, 65535),
                     integer("admin.port", 9090, 1, 65535),
                     integer("link.port", 7001, 1, 65535),
+                    (int) number(WARM_UP, System.getProperty(WARM_UP), WARM_UP_MILLIS_MAX, 0, WARM_UP_MILLIS_MAX),
                     integer("lingerMillis", 0, 0, 60_000));
         }
 
@@ -276,7 +289,10 @@ public record NodeConfig(
         }
 
         private long number(String key, long fallback, long least, long most) {
-            String value = take(key);
+            return number(spelling.apply(key), take(key), fallback, least, most);
+        }
+
+        private long number(String name, @Nullable String value, long fallback, long least, long most) {
             if (value == null || value.isEmpty()) {
                 return fallback;
             }
@@ -286,10 +302,10 @@ public record NodeConfig(
                     return number;
                 }
             } catch (NumberFormatException e) {
-                problems.add(spelling.apply(key) + " must be a number, not '" + value + "'");
+                problems.add(name + " must be a number, not '" + value + "'");
                 return fallback;
             }
-            problems.add(spelling.apply(key) + " must be " + least + ".." + most + ", not " + value);
+            problems.add(name + " must be " + least + ".." + most + ", not " + value);
             return fallback;
         }
 

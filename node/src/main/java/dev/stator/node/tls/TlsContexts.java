@@ -7,6 +7,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
@@ -143,6 +144,19 @@ public final class TlsContexts {
         return contexts.firstToExpire().notBefore();
     }
 
+    /** Makes a context for connections of the node to itself, which need no check of its certificate. */
+    public static SslContext ofOwnPort(String protocol) {
+        try {
+            return SslContextBuilder.forClient()
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null)
+                    .applicationProtocolConfig(offering(List.of(protocol)))
+                    .build();
+        } catch (SSLException e) {
+            throw new IllegalStateException("a context without files cannot be made", e);
+        }
+    }
+
     /** The name of the TLS library, for the log. */
     public static String provider() {
         return OpenSsl.isAvailable() ? OpenSsl.versionString() : "JDK";
@@ -207,17 +221,21 @@ public final class TlsContexts {
                 .endpointIdentificationAlgorithm(null);
     }
 
+    private static ApplicationProtocolConfig offering(List<String> protocols) {
+        return new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                protocols);
+    }
+
     private SslContext contextOf(PemFiles files, SslContextBuilder builder, List<String> protocols) {
         try {
             return builder.sslProvider(provider)
                     .keyStoreType("JKS") // in memory only; the default would encrypt the key in 10,000 rounds
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-                    .applicationProtocolConfig(new ApplicationProtocolConfig(
-                            ApplicationProtocolConfig.Protocol.ALPN,
-                            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                            protocols))
+                    .applicationProtocolConfig(offering(protocols))
                     .build();
         } catch (SSLException | IllegalArgumentException e) {
             throw new TlsFileException(files.certificate(), "cannot be used for TLS: " + e.getMessage(), e);

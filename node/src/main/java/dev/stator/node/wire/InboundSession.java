@@ -264,7 +264,13 @@ final class InboundSession extends ByteToMessageDecoder {
         node.sessions().opened(hello.from(), hello.shard(), ctx.channel());
         FrameWriter frame = new FrameWriter();
         SessionGenerations generations = node.generations().generations(hello.from());
-        new Welcome(wire.self().id(), hello.session(), generations, MessageCodec.LEVEL, SILENCE_MILLIS_MAX)
+        new Welcome(
+                        wire.self().id(),
+                        hello.session(),
+                        generations,
+                        MessageCodec.LEVEL,
+                        SILENCE_MILLIS_MAX,
+                        wire.readyPeers().servingMillis())
                 .write(frame.begin(Frames.WELCOME, wire.nowMillis()));
         closeAfterSilence(ctx, SILENCE_MILLIS_MAX);
         frame.writeTo(ctx.channel());

@@ -17,6 +17,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -76,7 +77,9 @@ public final class Internode implements AutoCloseable {
             Supplier<SslContext> clientTls,
             Clock clock,
             Thread.UncaughtExceptionHandler bugs) {
-        this.wire = new WireContext(self, settings, clock, new WireCounts(), new OncePerPeer());
+        ReadyPeers readyPeers =
+                new ReadyPeers(clock, ManagementFactory.getRuntimeMXBean().getUptime());
+        this.wire = new WireContext(self, settings, clock, new WireCounts(), new OncePerPeer(), readyPeers);
         this.group = group;
         this.transport = transport;
         this.serverTls = serverTls;
@@ -95,6 +98,10 @@ public final class Internode implements AutoCloseable {
     /** The counts of events since the start. */
     public WireCounts counts() {
         return wire.counts();
+    }
+
+    public ReadyPeers readyPeers() {
+        return wire.readyPeers();
     }
 
     /**

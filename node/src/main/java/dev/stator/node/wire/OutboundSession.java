@@ -189,6 +189,7 @@ final class OutboundSession extends ByteToMessageDecoder {
                 internode
                         .olderNodes()
                         .heard(hello.to(), level, welcome.generations().own());
+                wire.readyPeers().heard(hello.to(), welcome.servingMillis());
                 silenceMillisMax = welcome.silenceMillisMax();
                 if (peer != null) {
                     peer.opened();

@@ -101,7 +101,8 @@ final class FrameSamples {
 
     private void handshake() {
         add(new Hello(Hello.PROTOCOL, "cluster", diskId(1), diskId(2), -400, 401, ENDPOINT, GENERATIONS));
-        add(new Welcome(diskId(2), -400, GENERATIONS, 1, 60_000));
+        add(new Welcome(diskId(2), -400, GENERATIONS, 1, 60_000, Integer.MAX_VALUE));
+        add("SERVING", new Welcome(diskId(2), -400, GENERATIONS, 1, 60_000, 402));
         addEach(
                 Refusal.Reason.values(),
                 reason -> new Refusal(reason, "why", reason == Refusal.Reason.LIFE ? GENERATION : Generation.UNKNOWN));

@@ -469,7 +469,12 @@ final class InboundSessionTest {
             }
         };
         WireContext wire = new WireContext(
-                new LocalNode("c", SELF, ENDPOINT), WireSettings.DEFAULTS, clock, counts, new OncePerPeer());
+                new LocalNode("c", SELF, ENDPOINT),
+                WireSettings.DEFAULTS,
+                clock,
+                counts,
+                new OncePerPeer(),
+                new ReadyPeers(clock, 0));
         InboundContext node = new InboundContext(
                 List.of(channel.eventLoop()),
                 inbox,

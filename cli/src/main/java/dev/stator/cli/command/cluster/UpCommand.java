@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
             "Without --detach the command runs until Ctrl-C or SIGTERM, then stops its nodes and exits with 0. Data"
                     + " is kept between runs.",
             "STATOR_NODE_JAVA_OPTS adds options to the nodes' JVMs. Only this command reads it.",
+            "A node that restarts later warms up for 20 s at most; the option -Dstator.warmUpMillis=0 turns that off.",
             "",
             "Examples:",
             "  stator up",

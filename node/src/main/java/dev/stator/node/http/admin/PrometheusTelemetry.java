@@ -4,7 +4,9 @@ import dev.stator.node.port.Telemetry;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Histogram;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,12 +20,22 @@ public final class PrometheusTelemetry implements Telemetry {
     private static final double[] SECONDS = {
         .00025, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10
     };
+    private static final Set<Counter> OF_COORDINATION = EnumSet.of(
+            Counter.HEDGE,
+            Counter.FORWARD,
+            Counter.FALLBACK,
+            Counter.STALE_EPOCH,
+            Counter.SHED,
+            Counter.WRITE_ABANDONED,
+            Counter.DISK_SCARCE,
+            Counter.CLOCK_OFF);
 
     private final io.prometheus.client.Counter.Child[][] requests; // by the ordinals of operation and ending
     private final Histogram.Child[] seconds;
     private final io.prometheus.client.Counter[] counters;
     private final io.prometheus.client.Counter.Child[] shortfalls;
     private final Histogram siblings;
+    private volatile boolean countsCoordination = true;
 
     public PrometheusTelemetry(CollectorRegistry registry) {
         io.prometheus.client.Counter requestsTotal = io.prometheus.client.Counter.build()
@@ -129,7 +141,14 @@ public final class PrometheusTelemetry implements Telemetry {
 
     @Override
     public void count(Counter counter) {
-        counters[counter.ordinal()].inc();
+        if (countsCoordination || !OF_COORDINATION.contains(counter)) {
+            counters[counter.ordinal()].inc();
+        }
+    }
+
+    /** A node that warms up coordinates its own requests, which must not look like those of clients. */
+    public void countCoordination(boolean counts) {
+        countsCoordination = counts;
     }
 
     @Override

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.stator.node.warmup;
+
+import org.jspecify.annotations.NullMarked;
