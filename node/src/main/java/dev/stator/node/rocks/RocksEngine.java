@@ -12,7 +12,6 @@ import dev.stator.node.rocks.commit.CommitLog;
 import dev.stator.node.rocks.commit.GroupCommit;
 import dev.stator.node.rocks.commit.RocksStatistics;
 import dev.stator.node.rocks.commit.ShardBatch;
-import dev.stator.node.rocks.database.BackgroundLimiter;
 import dev.stator.node.rocks.database.DiskDamage;
 import dev.stator.node.rocks.database.RocksDatabase;
 import dev.stator.node.rocks.database.RocksOptions;
@@ -66,7 +65,6 @@ public final class RocksEngine implements AutoCloseable {
     private final IndexBuilder indexBuilder;
     private final SpaceReclaimer space;
     private final BlobFiles blobs;
-    private final BackgroundLimiter limiter;
     private final ExecutorService ringSaver;
     private final Consumer<IOException> onFatal;
     private final boolean acknowledgesAfterSync;
@@ -92,7 +90,6 @@ public final class RocksEngine implements AutoCloseable {
         this.indexBuilder = new IndexBuilder(database.index(), database.scans(), partitions());
         this.blobs = new BlobFiles(database, options);
         this.space = new SpaceReclaimer(database, options, blobs);
-        this.limiter = new BackgroundLimiter(database);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
     }
 
@@ -122,7 +119,6 @@ public final class RocksEngine implements AutoCloseable {
         engine.groupCommit.start();
         engine.space.start();
         engine.blobs.start();
-        engine.limiter.start();
         return engine;
     }
 
@@ -237,7 +233,6 @@ public final class RocksEngine implements AutoCloseable {
             scanPool.close();
             indexBuilder.close();
             groupCommit.close();
-            limiter.close();
             database.endBackgroundWork();
             space.close();
             blobs.close();

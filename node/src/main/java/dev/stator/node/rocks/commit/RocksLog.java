@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -46,7 +45,7 @@ public final class RocksLog implements CommitLog, AutoCloseable {
     private final long marked;
     private volatile long groups; // applied since the creation of the database; written by the commit thread
     private volatile long synced;
-    private final AtomicLong loggedBytes = new AtomicLong();
+    private long loggedBytes; // since the start
 
     /**
      * @param buffersLog whether RocksDB holds the log in the process's memory until {@link #sync}. This saves a system
@@ -109,11 +108,6 @@ public final class RocksLog implements CommitLog, AutoCloseable {
         return synced;
     }
 
-    /** The size of all groups since the start. Any thread. */
-    public long loggedBytes() {
-        return loggedBytes.get();
-    }
-
     /** Describes missing groups that had reached the disk (PROTOCOL rule 20). */
     public Optional<String> lost() {
         return atStart >= marked
@@ -142,7 +136,8 @@ public final class RocksLog implements CommitLog, AutoCloseable {
             GroupCount.add(batch, next);
             database.write(writeOptions, batch);
             groups = next;
-            readAhead.logged(loggedBytes.addAndGet(batch.getDataSize() + RECORD_HEADER_BYTES));
+            loggedBytes += batch.getDataSize() + RECORD_HEADER_BYTES;
+            readAhead.logged(loggedBytes);
         } catch (RocksDBException e) {
             throw new IOException(e.getMessage(), e);
         }

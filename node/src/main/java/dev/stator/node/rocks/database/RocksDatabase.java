@@ -42,7 +42,6 @@ import org.rocksdb.LevelMetaData;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Range;
-import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -65,7 +64,6 @@ public final class RocksDatabase implements AutoCloseable {
     private final PrefixScan prefixes;
     private final DatabaseFiles files;
     private final Path path;
-    private final RateLimiter rateLimiter;
     private final boolean toleratesDamage;
     private volatile boolean isEnding;
     private boolean isClosed;
@@ -117,7 +115,6 @@ public final class RocksDatabase implements AutoCloseable {
             ManifestMark manifest = own(new ManifestMark(directory.database(), directory.manifestMark()));
             manifest.requireWhole();
             Tuning tuning = own(new Tuning(options));
-            rateLimiter = tuning.rateLimiter();
             DBOptions whole = tuning.database(buffersLog)
                     .setParanoidChecks(!toleratesDamage)
                     .setCreateIfMissing(directory.mayCreateDatabase());
@@ -194,10 +191,6 @@ public final class RocksDatabase implements AutoCloseable {
 
     public RecordScans scans() {
         return scans;
-    }
-
-    RateLimiter rateLimiter() {
-        return rateLimiter;
     }
 
     public PrefixScan prefixes() {

@@ -18,7 +18,6 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
-import org.rocksdb.RateLimiter;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WALRecoveryMode;
@@ -43,7 +42,8 @@ import org.rocksdb.WALRecoveryMode;
  *       grow, since the file system need not commit its journal. Such a file needs {@code commit.LogReadAhead}.
  *   <li><b>Only background threads free memtables and delete files</b>. By default the last reader does, which may be
  *       a loop.
- *   <li><b>A rate limiter for flushes and compactions</b> ({@link BackgroundRate}). It does not apply to the log.
+ *   <li><b>No rate limit for flushes and compactions</b>: with one they run most of the time and take more CPU, and the
+ *       slowest requests are no faster.
  *   <li><b>A lock-free block cache</b>, since all loops use it.
  *   <li><b>Four column families</b> ({@link Family}) under one log: filters and scans of records contain no hints or
  *       leaves.
@@ -64,14 +64,6 @@ final class Tuning implements AutoCloseable {
     private static final long MIB = 1024 * 1024;
     private static final double DELETED_SHARE = 0.5;
 
-    /** A limited compaction works until it has filled this buffer, and then waits for the next refill of its rate. */
-    private static final long FILE_BUFFER_BYTES = 256 << 10;
-
-    private static final long REFILL_MICROS = 10_000;
-
-    /** RocksDB's default without a rate limiter. With one it would take the limiter's first rate, and delay nothing. */
-    private static final long DELAYED_BYTES_PER_SECOND = 16 * MIB;
-
     /** A cached blob is one record, while a cached block holds its neighbours too. So blobs need the smaller part. */
     private static final int BLOB_CACHE_DIVISOR = 4;
 
@@ -79,7 +71,6 @@ final class Tuning implements AutoCloseable {
     private final RocksOptions options;
     private final long blobCacheBytes;
     private final Cache blockCache;
-    private final RateLimiter rateLimiter = own(new RateLimiter(BackgroundRate.UNLIMITED, REFILL_MICROS));
 
     Tuning(RocksOptions options) {
         this.options = options;
@@ -95,9 +86,6 @@ final class Tuning implements AutoCloseable {
                 .setMaxOpenFiles(-1)
                 .setAdviseRandomOnOpen(false)
                 .setBytesPerSync(MIB)
-                .setRateLimiter(rateLimiter)
-                .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
-                .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
                 .setAllowConcurrentMemtableWrite(false)
                 .setEnableWriteThreadAdaptiveYield(false)
                 .setEnablePipelinedWrite(false)
@@ -112,10 +100,6 @@ final class Tuning implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
                 .setMaxLogFileSize(4 * MIB)
                 .setKeepLogFileNum(4);
-    }
-
-    RateLimiter rateLimiter() {
-        return rateLimiter;
     }
 
     ColumnFamilyOptions family(Family family) {
