@@ -16,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("alone")
 class ManyNodesIT {
-    private static final int WARM_UP_ROUNDS = 4;
-    private static final int OPERATIONS_PER_ROUND = 500;
     private static final int FAULTS_PER_KIND = 4;
 
     @Test
@@ -28,7 +26,6 @@ class ManyNodesIT {
                 StatorClient client = cluster.client();
                 Crowd crowd = new Crowd(client, random)) {
             cluster.awaitFullReplication(600);
-            warmUp(crowd);
 
             crowd.start(tally);
             new Nemesis(cluster, Wires.none(), crowd, random.split(), 10).strikeWithEachKind(FAULTS_PER_KIND);
@@ -39,20 +36,6 @@ class ManyNodesIT {
             assertThat(crowd.violations()).isEmpty();
             assertThat(crowd.atLastEverywhere(cluster)).isEmpty();
             assertThat(tally.notDone()).isEmpty();
-        }
-    }
-
-    /**
-     * Thirty JVMs that load and compile their code at once can occupy two cores for longer than a request's deadline.
-     * So requests may fail here, where no fault occurs. Their answers are still checked.
-     */
-    private static void warmUp(Crowd crowd) throws Exception {
-        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-            Tally tally = new Tally();
-            crowd.start(tally);
-            tally.awaitSuccesses(OPERATIONS_PER_ROUND);
-            crowd.stop();
-            System.out.println("warm-up of 30 nodes: " + tally);
         }
     }
 }

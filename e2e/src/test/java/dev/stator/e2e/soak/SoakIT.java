@@ -23,10 +23,9 @@ class SoakIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /** At the default rate, a run with so little time between restarts overloads two cores. */
     @Test
     void storesKeepTheirPromisesThroughAnUpgradeAndEveryFault() throws IOException {
-        Shell.Result result = soak("--minutes 8 --gigabytes 0.1 --rate 60").orFail();
+        Shell.Result result = soak("--minutes 8 --gigabytes 0.1").orFail();
 
         assertThat(result.err()).contains("deleted");
         assertThat(result.out()).contains("PASSED").doesNotContain("the network is not cut");
