@@ -128,7 +128,7 @@ spec:
   template:
     metadata:
       annotations:
-        stator.dev/template: "a4d7c0154c0b7dca"
+        stator.dev/template: "e6f240a3ab9a43ed"
         stator.dev/asked: "0c4587d46b7a80c0"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -222,10 +222,8 @@ spec:
             \ -Xss512k -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
             \ -XX:+ExitOnOutOfMemoryError -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000\
             \ -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=24000\
-            \ -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=10\
-            \ -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate -XX:MaxInlineLevel=9\
-            \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
-            \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
+            \ -XX:Tier4BackEdgeThreshold=60000 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150\
+            \ -XX:InlineSmallCode=800 -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
             \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
             \ -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=1\
             \ -XX:ActiveProcessorCount=$(STATOR_SHARDS)"

@@ -192,7 +192,7 @@ spec:
       annotations:
         note: "1"
         stator.dev/restart: "monday"
-        stator.dev/template: "b050d95093b25c51"
+        stator.dev/template: "d2aca69fae58e119"
         stator.dev/asked: "e736d8eec47e2e54"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -289,10 +289,8 @@ spec:
           value: "-Xms48m -XX:MaxRAMPercentage=40 -XX:MinRAMPercentage=40 -Xss512k\
             \ -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError\
             \ -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000 -XX:Tier4MinInvocationThreshold=1500\
-            \ -XX:Tier4CompileThreshold=24000 -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5\
-            \ -XX:LoopUnrollLimit=10 -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate\
-            \ -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150 -XX:InlineSmallCode=800\
-            \ -XX:PerfDataSamplingInterval=5000 -Dkeystore.pkcs12.keyPbeIterationCount=1\
+            \ -XX:Tier4CompileThreshold=24000 -XX:Tier4BackEdgeThreshold=60000 -XX:MaxInlineLevel=9\
+            \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -Dkeystore.pkcs12.keyPbeIterationCount=1\
             \ -Dio.netty.jfr.enabled=false -Dio.netty.leakDetection.level=disabled\
             \ -XX:+AlwaysActAsServerClassMachine -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m\
             \ -XX:MaxTenuringThreshold=1 -XX:ActiveProcessorCount=$(STATOR_SHARDS)"
@@ -468,7 +466,7 @@ spec:
     metadata:
       annotations:
         stator.dev/restart: "monday"
-        stator.dev/template: "b7f65b2f73007f9f"
+        stator.dev/template: "ad9e43cd28ab234e"
         stator.dev/asked: "6c5ce6cfc7964d8f"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
@@ -564,10 +562,8 @@ spec:
             \ -Xss512k -XX:ReservedCodeCacheSize=64m -XX:+UseTransparentHugePages\
             \ -XX:+ExitOnOutOfMemoryError -XX:+IgnoreUnrecognizedVMOptions -XX:Tier4InvocationThreshold=8000\
             \ -XX:Tier4MinInvocationThreshold=1500 -XX:Tier4CompileThreshold=24000\
-            \ -XX:Tier4BackEdgeThreshold=60000 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=10\
-            \ -XX:-PartialPeelLoop -XX:-SplitIfBlocks -XX:-UseLoopPredicate -XX:MaxInlineLevel=9\
-            \ -XX:FreqInlineSize=150 -XX:InlineSmallCode=800 -XX:PerfDataSamplingInterval=5000\
-            \ -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
+            \ -XX:Tier4BackEdgeThreshold=60000 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=150\
+            \ -XX:InlineSmallCode=800 -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dio.netty.jfr.enabled=false\
             \ -Dio.netty.leakDetection.level=disabled -XX:+AlwaysActAsServerClassMachine\
             \ -XX:MaxGCPauseMillis=20 -XX:G1HeapRegionSize=4m -XX:MaxTenuringThreshold=1\
             \ -XX:ActiveProcessorCount=$(STATOR_SHARDS)"

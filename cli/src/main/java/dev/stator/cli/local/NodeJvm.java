@@ -38,7 +38,8 @@ final class NodeJvm {
                 "-Xms80m", // three idle nodes fit in a GiB
                 "-Xss512k",
                 "-Xshare:auto",
-                "--enable-native-access=ALL-UNNAMED"));
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dsun.misc.unsafe.memory.access=allow")); // as in the image, whose flag for it Java 17 refuses
         command.addAll((isAmongMany ? NodeCollector.LOCAL_AMONG_MANY : NodeCollector.LOCAL).options(userOptions));
         command.addAll(NodeJavaOptions.COMMON);
         command.addAll(program.javaOptions(program.nodeJars(), "node.jsa"));

@@ -30,6 +30,11 @@ class PodAvailabilityIT {
             kubectl.run("delete", "pod", pod);
             cart.awaitReplacement(pod, before);
             load.awaitMore();
+            String log = kubectl.run("logs", pod);
+            log.lines()
+                    .filter(line -> line.contains("warm-up"))
+                    .forEach(line -> System.out.println("measured: " + line));
+            assertThat(log).contains("warm-up ends").doesNotContain("VM warning", "WARNING:");
         }
         Load.Result result = load.stop();
 

@@ -72,6 +72,23 @@ class NodeConfigTest {
     }
 
     @Test
+    void warmUpCanBeShortenedButNotLengthened() throws NodeConfig.InvalidException {
+        assertThat(NodeConfig.ofEnvironment(environment(LEAST)).listeners().warmUpMillis())
+                .isEqualTo(20_000);
+        try {
+            System.setProperty("stator.warmUpMillis", "5000");
+            assertThat(NodeConfig.ofEnvironment(environment(LEAST)).listeners().warmUpMillis())
+                    .isEqualTo(5_000);
+
+            System.setProperty("stator.warmUpMillis", "60000");
+            assertThatThrownBy(() -> NodeConfig.ofEnvironment(environment(LEAST)))
+                    .hasMessageContainingAll("stator.warmUpMillis", "20000");
+        } finally {
+            System.clearProperty("stator.warmUpMillis");
+        }
+    }
+
+    @Test
     void variablesOfOtherProgramsAreIgnored() throws NodeConfig.InvalidException {
         Map<String, String> environment = environment(LEAST);
         environment.put("PATH", "/bin");

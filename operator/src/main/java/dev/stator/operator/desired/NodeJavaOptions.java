@@ -8,8 +8,8 @@ import java.util.List;
  * the garbage collector.
  *
  * <p>The optimizing compiler waits until code runs often. Otherwise a starting node compiles code that runs only once,
- * and several nodes may share few cores. The compiler also inlines less and does not optimize loops as much: with its
- * defaults it took 40 % and more of all CPU in the first minute under load.
+ * and several nodes may share few cores. The compiler also inlines less, which halves the time that it needs. The
+ * options are chosen on the Java of the images, and BENCHMARKS has their effects.
  */
 public final class NodeJavaOptions {
     public static final List<String> COMMON = List.of(
@@ -21,15 +21,9 @@ public final class NodeJavaOptions {
             "-XX:Tier4MinInvocationThreshold=1500",
             "-XX:Tier4CompileThreshold=24000",
             "-XX:Tier4BackEdgeThreshold=60000",
-            "-XX:LoopOptsCount=5",
-            "-XX:LoopUnrollLimit=10",
-            "-XX:-PartialPeelLoop",
-            "-XX:-SplitIfBlocks",
-            "-XX:-UseLoopPredicate",
             "-XX:MaxInlineLevel=9",
             "-XX:FreqInlineSize=150",
             "-XX:InlineSmallCode=800",
-            "-XX:PerfDataSamplingInterval=5000", // counters for jstat; the default wakes an idle JVM 20 times a second
             // A key that passes through a key store in memory needs no 10,000 rounds of encryption.
             "-Dkeystore.pkcs12.keyPbeIterationCount=1",
             "-Dio.netty.jfr.enabled=false", // the events are not recorded, and their setup slows down each start
