@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * @param shared the cores of the other nodes and of the clients
  */
 record Cores(String own, String shared) {
+    private static final int ATTEMPTS = 3;
+
     static Cores ofThisProcess() throws IOException {
         return of(Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("Cpus_allowed_list:"))
@@ -48,8 +50,11 @@ record Cores(String own, String shared) {
         ProcessBuilder taskset = new ProcessBuilder("taskset", "-a", "-c", "-p", cores, Long.toString(pid))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        if (taskset.start().waitFor() != 0 && taskset.start().waitFor() != 0) {
-            throw new JobFailure("taskset cannot move the process " + pid + " to the cores " + cores);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (taskset.start().waitFor() == 0) {
+                return;
+            }
         }
+        throw new JobFailure("taskset cannot move the process " + pid + " to the cores " + cores);
     }
 }
