@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  *   <li>A ring of another cluster, another N or another Q is refused, and so is an older one.
  *   <li>A newer ring is synced first, then given to all shards, and then announced to some members. In a small cluster
  *       these are all. In a large one gossip reaches the others, since every message names its sender's ring.
- *   <li>A node that hears of a newer epoch asks for the ring. To a node that announces an older one it sends its own.
+ *   <li>A node that hears of a newer epoch asks for the ring. Each request of a peer names that epoch and each answer
+ *       is a whole ring, so it asks again only after a pause. To a node that announces an older one it sends its own.
  *   <li>If two rings have one epoch, neither is known to be right: the node keeps its own, and warns.
  * </ol>
  */
 public final class RingKeeper {
     /** How many members a node tells of a new ring. The cost for one node must not grow with the cluster. */
     private static final int ANNOUNCE_AT_ONCE_MAX = 16;
+
+    private static final long PULL_AGAIN_MILLIS = 200;
 
     private final DiskId self;
     private final StoreSettings settings;
@@ -38,6 +41,8 @@ public final class RingKeeper {
     private @Nullable RingState saving;
     private final List<Consumer<RingControl.Adoption>> waiting = new ArrayList<>();
     private int turn;
+    private long pulledEpoch; // 0 unless this node has just asked for a ring
+    private @Nullable DiskId nextSource; // a node that has named a newer ring since then
 
     /** @param published gets each ring once it is durable, on this loop, and brings it to the shards */
     public RingKeeper(DiskId self, StoreSettings settings, Ports ports, Consumer<RingState> published) {
@@ -127,8 +132,22 @@ public final class RingKeeper {
 
     /** A message names its sender's epoch. If it is newer, this node asks for the ring. */
     public void pullIfNewer(DiskId from, long epoch) {
-        if (epoch > epoch()) {
+        if (epoch > Math.max(epoch(), pulledEpoch)) {
+            pulledEpoch = epoch;
+            nextSource = null;
             ports.network().send(from, new RingMessage.Pull(epoch()));
+            ports.timers().after(PULL_AGAIN_MILLIS, () -> pullAgain(epoch));
+        } else if (epoch > epoch()) {
+            nextSource = from;
+        }
+    }
+
+    private void pullAgain(long epoch) {
+        if (pulledEpoch == epoch) {
+            pulledEpoch = 0;
+            if (nextSource != null) {
+                pullIfNewer(nextSource, epoch);
+            }
         }
     }
 

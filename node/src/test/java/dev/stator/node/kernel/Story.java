@@ -82,7 +82,7 @@ public final class Story {
     private final List<Runnable> heldMessages = new ArrayList<>();
     private final Map<DiskId, List<Reply>> strangers = new HashMap<>();
     private final Map<Telemetry.Counter, Integer> counters = new EnumMap<>(Telemetry.Counter.class);
-    private final StoreSettings settings;
+    final StoreSettings settings;
     private UnaryOperator<Message> onTheWay = message -> message;
     private final Set<DiskId> removed = new HashSet<>();
     private final Map<DiskId, Member.State> states = new HashMap<>();
