@@ -45,6 +45,16 @@ record Cores(String own, String shared) {
         return shared + "," + own;
     }
 
+    /** Lets the optimizing compiler of this process take only the CPU that clients and nodes leave. */
+    static void compileLast() throws IOException, InterruptedException {
+        for (String thread : Proc.threads(ProcessHandle.current().pid(), List.of("C2 Compiler"))) {
+            new ProcessBuilder("renice", "-n", "19", "-p", thread)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        }
+    }
+
     /** Moves all threads of a process. A thread that ends meanwhile fails the command, which is then repeated. */
     static void move(long pid, String cores) throws IOException, InterruptedException {
         ProcessBuilder taskset = new ProcessBuilder("taskset", "-a", "-c", "-p", cores, Long.toString(pid))

@@ -24,7 +24,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.FutureListener;
 import java.io.IOException;
 import java.net.URI;
@@ -34,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -75,15 +75,26 @@ final class PlainClient implements AutoCloseable {
             ChannelPool pool = pools.computeIfAbsent(node, this::pool);
             var unused = pool.acquire().addListener((FutureListener<Channel>) acquired -> {
                 if (acquired.isSuccess()) {
-                    Channel channel = acquired.getNow();
-                    channel.pipeline().get(Exchange.class).begin(() -> pool.release(channel), answer);
-                    channel.writeAndFlush(request, channel.voidPromise());
+                    exchange(pool, acquired.getNow(), request, answer);
                 } else {
                     answer.completeExceptionally(acquired.cause());
                 }
             });
         });
         return answer;
+    }
+
+    private void exchange(ChannelPool pool, Channel channel, FullHttpRequest request, CompletableFuture<?> answer) {
+        Future<?> limit = loop.schedule(
+                () -> channel.pipeline().fireExceptionCaught(new JobFailure("a node has not answered")),
+                SILENT_SECONDS_MAX,
+                TimeUnit.SECONDS);
+        Runnable atEnd = () -> {
+            limit.cancel(false);
+            var unused = pool.release(channel);
+        };
+        channel.pipeline().get(Exchange.class).begin(atEnd, answer);
+        channel.writeAndFlush(request, channel.voidPromise());
     }
 
     private ChannelPool pool(URI node) {
@@ -96,7 +107,6 @@ final class PlainClient implements AutoCloseable {
             public void channelCreated(Channel made) {
                 made.pipeline()
                         .addLast(
-                                new ReadTimeoutHandler(SILENT_SECONDS_MAX),
                                 tls.newHandler(made.alloc(), node.getHost(), node.getPort()),
                                 new HttpClientCodec(),
                                 new HttpObjectAggregator(ANSWER_BYTES_MAX),

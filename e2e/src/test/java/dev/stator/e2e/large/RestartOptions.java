@@ -8,8 +8,9 @@ final class RestartOptions {
     enum Event {
         RESTART,
         KILL,
-        JOIN,
-        ROLLING
+        ROLLING,
+        /** The last one, since the store keeps its fourth node. */
+        JOIN
     }
 
     enum Client {
@@ -23,6 +24,6 @@ final class RestartOptions {
     @Option(names = "--clients", paramLabel = "A", split = ",", description = "The clients of 'restarts'.")
     List<Client> clients = List.of(Client.values());
 
-    @Option(names = "--events", paramLabel = "A", split = ",", description = "The events of 'restarts', in turn.")
+    @Option(names = "--events", paramLabel = "A", split = ",", description = "The events of 'restarts'.")
     List<Event> events = List.of(Event.values());
 }

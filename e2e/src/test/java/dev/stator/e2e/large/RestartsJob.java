@@ -5,6 +5,8 @@ import dev.stator.e2e.large.RestartOptions.Client;
 import dev.stator.e2e.large.RestartOptions.Event;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +26,7 @@ import java.util.Optional;
 final class RestartsJob {
     private static final int RATIO_MAX = 3;
     private static final int NODES = 3;
+    private static final int WARM_PARTS = 3;
 
     private final Run run;
     private final MeasuredStore store;
@@ -40,34 +43,17 @@ final class RestartsJob {
 
     static void run(Run run) throws IOException, InterruptedException {
         Cores cores = Cores.ofThisProcess();
-        try (Workspace workspace = Workspace.open(run, "restarts")) {
-            MeasuredStore store = workspace.loadedWithHints(List.of("taskset", "-c", cores.own()));
-            try (PlainClient plain = new PlainClient(store.ca());
-                    StatorClient java = store.client()) {
-                new RestartsJob(run, store, cores, plain).measureAll(java);
-            } finally {
-                Cores.move(ProcessHandle.current().pid(), cores.all());
-            }
-        }
-    }
-
-    private void measureAll(StatorClient java) throws IOException, InterruptedException {
+        Cores.compileLast();
+        List<String> misses = new ArrayList<>();
         for (Client client : run.restarts().clients) {
             for (int rate : run.restarts().rates) {
-                place(cores.all(), cores.all(), NODES - 1);
-                store.settle();
-                Users.warmUp(java, run);
-                plain.useOnly(store.nodes());
-                try (Users users = client == Client.JAVA
-                        ? Users.atRate(java, run.data(), rate)
-                        : Users.atRate(plain, run.data(), rate)) {
-                    Thread.sleep(run.phase().toMillis()); // the client compiles, and the nodes compact
-                    place(cores.shared(), cores.own(), NODES - 1);
-                    var unused = users.takeWindow();
-                    Thread.sleep(run.phase().toMillis());
-                    Users.Window warm = users.takeWindow();
-                    for (Event event : run.restarts().events) {
-                        measure(event, client, rate, users, warm);
+                try (Workspace workspace = Workspace.open(run, "restarts")) {
+                    MeasuredStore store = workspace.loadedWithHints(List.of("taskset", "-c", cores.own()));
+                    try (PlainClient plain = new PlainClient(store.ca());
+                            StatorClient java = store.client()) {
+                        misses.addAll(new RestartsJob(run, store, cores, plain).measureAll(java, client, rate));
+                    } finally {
+                        Cores.move(ProcessHandle.current().pid(), cores.all());
                     }
                 }
             }
@@ -75,6 +61,37 @@ final class RestartsJob {
         if (!misses.isEmpty()) {
             throw new JobFailure("clients have noticed: " + String.join("; ", misses));
         }
+    }
+
+    /** Returns the events that the clients have noticed. */
+    private List<String> measureAll(StatorClient java, Client client, int rate)
+            throws IOException, InterruptedException {
+        place(cores.all(), cores.all(), NODES - 1);
+        store.settle();
+        Users.warmUp(java, run);
+        plain.useOnly(store.nodes());
+        try (Users users =
+                client == Client.JAVA ? Users.atRate(java, run.data(), rate) : Users.atRate(plain, run.data(), rate)) {
+            Thread.sleep(run.phase().toMillis()); // the client compiles, and the nodes compact
+            place(cores.shared(), cores.own(), NODES - 1);
+            Users.Window warm = warmWindow(users);
+            for (Event event : EnumSet.copyOf(run.restarts().events)) {
+                measure(event, client, rate, users, warm);
+            }
+        }
+        return misses;
+    }
+
+    /** Returns the median of some parts of a phase, since one stall of the machine would make every ratio pass. */
+    private Users.Window warmWindow(Users users) throws InterruptedException {
+        var unused = users.takeWindow();
+        List<Users.Window> parts = new ArrayList<>();
+        while (parts.size() < WARM_PARTS) {
+            Thread.sleep(run.phase().toMillis() / WARM_PARTS);
+            parts.add(users.takeWindow());
+        }
+        parts.sort(Comparator.comparingDouble(Users.Window::p99Millis));
+        return parts.get(WARM_PARTS / 2);
     }
 
     private void measure(Event event, Client client, int rate, Users users, Users.Window warm)
@@ -110,10 +127,6 @@ final class RestartsJob {
         if (Math.max(until.p99Millis(), after.p99Millis()) > RATIO_MAX * warm.p99Millis()
                 || after.failed() + (mayFail ? 0 : until.failed()) > 0) {
             misses.add(word(event) + " with the " + word(client) + " client at " + rate + " a second");
-        }
-        if (move.isPresent()) {
-            plain.useOnly(store.nodes().subList(0, NODES));
-            store.apply().await();
         }
     }
 
