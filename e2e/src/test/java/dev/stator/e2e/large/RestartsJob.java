@@ -16,8 +16,8 @@ import java.util.Optional;
 /**
  * Measures what clients notice of a node that restarts, is killed or joins, and of a rolling restart. The clients read
  * and put in equal parts at a fixed rate. The node that starts has one core, which it shares only with the commands.
- * Each JVM counts one processor, as in a pod that requests one. In a rolling restart the other nodes use all cores, since
- * the node that has started before still compiles.
+ * Each JVM counts one processor, as in a pod that requests one. In a rolling restart and a join the other nodes use all
+ * cores, since they compile code too.
  *
  * <p>A row compares the p99 of the warm store with that until the node is ready, and with that of the phase after it.
  * The job fails if a request has failed, or if a p99 is more than {@value #RATIO_MAX} times the warm one. The plain
@@ -139,12 +139,12 @@ final class RestartsJob {
             }
             case ROLLING -> {
                 for (int index = 0; index < NODES; index++) {
-                    place(cores.all(), cores.own(), index); // the node before it still compiles
+                    place(cores.all(), cores.own(), index);
                     restart(index, false);
                 }
             }
             case JOIN -> {
-                place(cores.shared(), cores.shared(), NODES - 1);
+                place(cores.all(), cores.all(), NODES - 1);
                 return Optional.of(join());
             }
         }
