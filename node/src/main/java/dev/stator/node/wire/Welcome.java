@@ -11,8 +11,8 @@ import dev.stator.ring.DiskId;
  *
  * @param level the {@link MessageCodec#LEVEL} of the called node
  * @param silenceMillisMax how long the called node keeps a connection on which nothing arrives
- * @param servingMillis for how long the called node has served clients. A release without a warm-up does not say it, and
- *     counts as having always served them
+ * @param servingMillis for how long the called node has served clients. A release without a warm-up does not say it,
+ *     and counts as having always served them
  */
 record Welcome(
         DiskId diskId,
