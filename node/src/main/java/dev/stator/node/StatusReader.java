@@ -53,7 +53,9 @@ final class StatusReader {
 
     NodeStatus read(boolean isWarm) {
         Optional<ClusterView> view = kernel.view();
-        List<String> notReady = notReadyBecause(view);
+        Optional<NodeStatus.Quarantine> quarantine =
+                kernel.quarantine().map(why -> new NodeStatus.Quarantine(why, advice(view)));
+        List<String> notReady = notReadyBecause(view, quarantine);
         if (notReady.isEmpty() && !isWarm) {
             notReady.add("the node is warming up, and serves only as a replica");
         }
@@ -73,20 +75,20 @@ final class StatusReader {
                 disk.last(),
                 partitionBytes(view),
                 links.seen(),
-                quarantine(view));
+                quarantine);
     }
 
     /** Whether the node is ready, but for its warm-up. */
     boolean mayServe() {
-        return kernel.quarantine().isEmpty() // the advice for a quarantine is costly
-                && notReadyBecause(kernel.view()).isEmpty();
+        return notReadyBecause(kernel.view(), Optional.empty()).isEmpty()
+                && kernel.quarantine().isEmpty(); // last, since a quarantine ends the asking; and without its advice
     }
 
     /**
      * Depends on local facts only: if unreachable peers made a node unready, the loss of one rack would empty the
      * Service. The operator takes a node that is cut off out of the Service, since it sees the others.
      */
-    private List<String> notReadyBecause(Optional<ClusterView> view) {
+    private List<String> notReadyBecause(Optional<ClusterView> view, Optional<NodeStatus.Quarantine> quarantine) {
         List<String> notReady = new ArrayList<>();
         if (isStopping.getAsBoolean()) {
             notReady.add("the node is stopping");
@@ -101,7 +103,6 @@ final class StatusReader {
                 .ifPresent(member -> notReady.add(
                         "the ring names this node " + member.endpoint().host()
                                 + ", where its disk was copied from: it waits for the operator's next ring"));
-        Optional<NodeStatus.Quarantine> quarantine = quarantine(view);
         if (quarantine.isPresent()) {
             notReady.add("the node is quarantined: " + quarantine.get().reason() + "; "
                     + quarantine.get().advice());
@@ -109,10 +110,6 @@ final class StatusReader {
             notReady.add("the node is asking its peers for its last generation, to detect a disk rollback");
         }
         return notReady;
-    }
-
-    private Optional<NodeStatus.Quarantine> quarantine(Optional<ClusterView> view) {
-        return kernel.quarantine().map(why -> new NodeStatus.Quarantine(why, advice(view)));
     }
 
     /** The average over some owned partitions, which all are about equally large. */

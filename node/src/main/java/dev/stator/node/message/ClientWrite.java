@@ -54,6 +54,10 @@ public record ClientWrite(
         return operation instanceof Operation.Delete ? Sibling.Kind.TOMBSTONE : Sibling.Kind.VALUE;
     }
 
+    public ClientWrite on(Condition other) {
+        return new ClientWrite(key, operation, ttlMillis, bytes, contentHash, identity, context, other, takenIn);
+    }
+
     public ClientWrite takenInAt(long millis) {
         return new ClientWrite(key, operation, ttlMillis, bytes, contentHash, identity, context, condition, millis);
     }

@@ -70,17 +70,7 @@ final class DryRunGateway implements Gateway {
             then.accept(written(write));
             return;
         }
-        ClientWrite refused = new ClientWrite(
-                write.key(),
-                write.operation(),
-                write.ttlMillis(),
-                write.bytes(),
-                write.contentHash(),
-                write.identity(),
-                write.context(),
-                NEVER,
-                write.takenIn());
-        kernel.write(refused, timeoutMillis, client, failed -> then.accept(written(write)));
+        kernel.write(write.on(NEVER), timeoutMillis, client, failed -> then.accept(written(write)));
     }
 
     private boolean passesNext() {

@@ -285,16 +285,7 @@ public final class Story {
     }
 
     static ClientWrite on(Condition condition, ClientWrite write) {
-        return new ClientWrite(
-                write.key(),
-                write.operation(),
-                write.ttlMillis(),
-                write.bytes(),
-                write.contentHash(),
-                write.identity(),
-                write.context(),
-                condition,
-                write.takenIn());
+        return write.on(condition);
     }
 
     private record Due(long at, long order, Runnable task) implements Comparable<Due> {
