@@ -14,6 +14,7 @@ import dev.stator.node.rocks.encoding.Family;
 record Memtables(long bytes, int perFlush, int most) {
     private static final long BYTES_WANTED = 4 * 1024 * 1024;
     private static final int PER_FLUSH_MAX = 8;
+    private static final int ARENA_BLOCKS = 8;
     private static final long FLUSH_BYTES_MIN = 1024 * 1024;
 
     /** As many as RocksDB collects in level 0. */
@@ -40,6 +41,14 @@ record Memtables(long bytes, int perFlush, int most) {
     /** @param stagger see {@link RocksOptions} */
     Memtables staggered(double stagger) {
         return new Memtables((long) (bytes * stagger), perFlush, most);
+    }
+
+    /**
+     * A memtable is full after a whole number of these blocks. RocksDB's default is at most 1 MiB, which gives
+     * staggered memtables of more than 8 MiB the same size again.
+     */
+    long arenaBlockBytes() {
+        return bytes / ARENA_BLOCKS;
     }
 
     long baseLevelBytes() {

@@ -139,6 +139,7 @@ final class Tuning implements AutoCloseable {
         Memtables memtables = options.memtables(family);
         return own(new ColumnFamilyOptions(all))
                 .setWriteBufferSize(memtables.bytes())
+                .setArenaBlockSize(memtables.arenaBlockBytes())
                 .setMinWriteBufferNumberToMerge(memtables.perFlush())
                 .setMaxWriteBufferNumber(memtables.most())
                 .setMaxBytesForLevelBase(memtables.baseLevelBytes())
