@@ -10,6 +10,8 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
 import dev.stator.node.record.LeafCount;
 import dev.stator.node.record.MerkleLeaves;
+import dev.stator.node.record.RecordReader;
+import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.Key;
@@ -300,12 +302,32 @@ final class AntiEntropyPass {
             if (!record.state().isIntact()) {
                 heal(entry.key());
             }
+            if (withoutOldAttempts(entry.key(), record) != record) {
+                dropOldAttempts(entry.key());
+            }
             return tombstones.check(entry.key(), record);
         }
         if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
             heal(entry.key());
         }
         return false;
+    }
+
+    /** An attempt of a replaced write must not keep an old record from being purged (PROTOCOL rule 12). */
+    private StoredRecord withoutOldAttempts(Key key, StoredRecord record) {
+        KeyState shown = record.state().withoutReplacedAttempts();
+        return shown != record.state() && context.ages().isOld(key, shown) ? record.withState(shown) : record;
+    }
+
+    /** Other owners follow by anti-entropy. */
+    private void dropOldAttempts(Key key) {
+        Consumer<StoredRecord> drop = record -> {
+            StoredRecord next = withoutOldAttempts(key, record);
+            if (next != record) {
+                context.records().write(key, next, false, Storage.Progress.UNWATCHED);
+            }
+        };
+        context.records().takeWhole(key, RecordReader.of(drop, () -> {}));
     }
 
     private void heal(Key key) {

@@ -76,9 +76,16 @@ final class GetDecision {
         return repairs;
     }
 
+    /** An owner that only lacks remembered writes is behind if it shows an attempt that these hide. */
     private boolean isBehind(KeyState state) {
         return state != merged
-                && !(state.known().equals(merged.known()) && state.live().equals(merged.live()));
+                && !(state.known().equals(merged.known())
+                        && state.live().equals(merged.live())
+                        && shownBy(state) == shownBy(merged));
+    }
+
+    private static int shownBy(KeyState state) {
+        return state.withoutReplacedAttempts().live().size();
     }
 
     private static KeyState without(KeyState whole, DottedSet had) {

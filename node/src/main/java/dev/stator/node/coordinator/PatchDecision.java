@@ -32,7 +32,8 @@ final class PatchDecision {
             DecisionTime time,
             int bytesMax) {
         long now = time.now();
-        KeyState renewed = write.operation().renews() ? Renewal.of(all, now, write.expires(now)) : all;
+        KeyState shown = all.withoutReplacedAttempts();
+        KeyState renewed = write.operation().renews() ? Renewal.of(shown, now, write.expires(now)) : shown;
         DottedSet seen = asked.ownBefore().map(asked::mergedWith).orElse(all).known();
         long droppedBy = hasTooManyExpired(all, time.expiredBy(), bytesMax)
                 ? time.expiredBy()

@@ -4,7 +4,6 @@ import dev.stator.node.message.KeysRequest;
 import dev.stator.node.message.Reply;
 import dev.stator.node.port.Storage;
 import dev.stator.node.version.KeyState;
-import dev.stator.node.version.KnownWrite;
 import dev.stator.node.version.Mark;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
@@ -87,11 +86,11 @@ final class KeysAnswer {
         if (withValues && !state.isIntact()) {
             return false;
         }
-        // An import of siblings may have left its marked version at another owner (PROTOCOL rule 12).
-        List<KnownWrite> recent = state.live().size() > 1 ? state.recent() : List.of();
-        KeyState shown = new KeyState(
-                state.known(), withValues ? state.live() : state.withoutBytes().live(), recent);
-        long more = RECORD_BYTES + entry.key().bytes().length + shown.valueBytes() + WRITE_BYTES * recent.size();
+        KeyState shown = withValues ? state : state.withoutBytes();
+        long more = RECORD_BYTES
+                + entry.key().bytes().length
+                + shown.valueBytes()
+                + WRITE_BYTES * state.recent().size();
         if (records.size() == request.recordsMax() || !records.isEmpty() && bytes + more > BYTES_MAX) {
             return false;
         }

@@ -1,7 +1,5 @@
 package dev.stator.node.version;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -23,28 +21,6 @@ public final class ImportMarks {
 
     public static boolean isIncomplete(String contentType) {
         return contentType.endsWith(INCOMPLETE);
-    }
-
-    /**
-     * Drops each marked version whose write was replaced under another dot (PROTOCOL rule 12). An import writes it with
-     * a fixed context, so it cannot have replaced its own successor. Earlier releases also let plain puts store the
-     * mark, and two of these can replace each other, so nothing is dropped if several writes are concerned.
-     */
-    static KeyState withoutReplaced(KeyState state) {
-        if (state.live().size() < 2) {
-            return state;
-        }
-        Set<Dot> replaced = new HashSet<>();
-        Set<WriteIdentity> writes = new HashSet<>();
-        for (Version version : state.live()) {
-            Sibling sibling = version.sibling();
-            if (isIncomplete(sibling.contentType())
-                    && !KnownWrites.of(state.recent()).of(sibling.identity()).isEmpty()) {
-                writes.add(sibling.identity());
-                replaced.add(version.dot());
-            }
-        }
-        return writes.size() == 1 && replaced.size() < state.live().size() ? state.without(replaced) : state;
     }
 
     /** Returns the type that a put stores. A client that writes back the type of a get must not keep the mark alive. */

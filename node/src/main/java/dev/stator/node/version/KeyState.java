@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
  * replaced; an unknown dot has not been seen. Coordinators make new states, and replicas {@link #merge} them.
  *
  * <p>In a LastWriteWins store a state is a <i>register</i> (PROTOCOL rule 17): one version under a stamp, and nothing
- * else. Of two registers the later one is kept.
+ * else. Of two registers the later one is kept, with the renewal of an earlier attempt that it meets.
  *
- * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Only whether it drops {@link
- * ImportMarks#withoutReplaced the marked version of an import} can depend on the order, and the next merge spreads
- * that as any replacement. Immutable; versions ascend by dot.
+ * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Immutable; versions ascend by dot.
  */
 public final class KeyState {
     /** How many replaced writes a key remembers, to recognise late retries. */
@@ -197,10 +195,23 @@ public final class KeyState {
     }
 
     /**
-     * The state as users see it at this moment (milliseconds since 1970): values that have expired are tombstones
-     * (PROTOCOL rule 21). It is never stored or sent to owners.
+     * The state as users see it at this moment (milliseconds since 1970): attempts of a replaced write are gone, and
+     * values that have expired are tombstones (PROTOCOL rules 12 and 21). It is never stored or sent to owners.
      */
     public KeyState at(long now) {
+        return withoutReplacedAttempts().expiredBy(now);
+    }
+
+    /**
+     * The state without its {@link ReplacedAttempts}; the same object if it has none. It may be stored only by a write
+     * or a purge that replaces the other versions too. Otherwise nodes that each drop one write could drop them all.
+     */
+    public KeyState withoutReplacedAttempts() {
+        Set<Dot> attempts = ReplacedAttempts.of(this);
+        return attempts.isEmpty() ? this : without(attempts);
+    }
+
+    private KeyState expiredBy(long now) {
         List<Version> seen = live;
         for (int i = 0; i < live.size(); i++) {
             Version version = live.get(i);
@@ -295,10 +306,9 @@ public final class KeyState {
         }
         DottedSet knownToBoth = known.union(other.known);
         KnownWrites remembered = recentWith(other.recent, replaced);
-        KeyState join = isTheirs && knownToBoth == other.known && remembered == other.recent
+        return isTheirs && knownToBoth == other.known && remembered == other.recent
                 ? other // the usual case: the other state is newer and includes this one
                 : new KeyState(knownToBoth, merged, remembered);
-        return ImportMarks.withoutReplaced(join);
     }
 
     private KnownWrites recentWith(KnownWrites others, List<KnownWrite> replaced) {
@@ -317,7 +327,19 @@ public final class KeyState {
             Version kept = same(mine, theirs);
             return kept == mine ? this : kept == theirs ? other : new KeyState(known, List.of(kept), recent);
         }
-        return order > 0 ? this : other;
+        return order > 0 ? withRenewalOf(theirs.sibling()) : other.withRenewalOf(mine.sibling());
+    }
+
+    /** An earlier attempt of this register's write may have been renewed (PROTOCOL rule 42). */
+    private KeyState withRenewalOf(Sibling earlier) {
+        Version own = live.get(0);
+        boolean isOwnRenewal = earlier.isRenewed()
+                && earlier.identity().equals(own.sibling().identity())
+                && earlier.expires() > own.sibling().expires();
+        return isOwnRenewal
+                ? new KeyState(
+                        known, List.of(new Version(own.dot(), own.sibling().joined(earlier))), recent)
+                : this;
     }
 
     private static Version same(Version mine, Version theirs) {
@@ -413,10 +435,22 @@ public final class KeyState {
     }
 
     /**
+     * The dots that a write with this context replaces. If it leaves only versions that users do not see, these go too,
+     * before {@code recent} forgets why they are hidden.
+     */
+    private DottedSet covering(CausalContext context) {
+        DottedSet covered = withOtherAttempts(context);
+        Set<Dot> hidden = ReplacedAttempts.of(this);
+        boolean leavesOnlyHidden = !hidden.isEmpty()
+                && live.stream().map(Version::dot).allMatch(dot -> covered.contains(dot) || hidden.contains(dot));
+        return leavesOnlyHidden ? covered.union(DottedSet.ofDots(hidden)) : covered;
+    }
+
+    /**
      * The dots of the context, and those of other attempts of the writes that it has seen. A field tombstone has the
      * identity of the patch that had set the field, and stands for that one field of the patch.
      */
-    private DottedSet covering(CausalContext context) {
+    private DottedSet withOtherAttempts(CausalContext context) {
         if (live.isEmpty() || context.dots().isEmpty()) {
             return context.dots();
         }

@@ -2,6 +2,7 @@ package dev.stator.node.version;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Raises the expiry of versions under their own dots (PROTOCOL §8). A renewal makes no version, so it leaves no
@@ -22,11 +23,13 @@ public final class Renewal {
      */
     public static KeyState of(KeyState state, long now, long until) {
         List<Version> versions = new ArrayList<>(state.live().size());
+        Set<Dot> hidden = ReplacedAttempts.of(state);
         boolean isAnyRenewed = false;
         for (Version version : state.live()) {
             Sibling sibling = version.sibling();
             long expires = Math.min(until, sibling.time() + StoredType.TTL_MILLIS_MAX);
-            boolean isRenewed = sibling.expires() > now && sibling.expires() < expires;
+            boolean isRenewed =
+                    sibling.expires() > now && sibling.expires() < expires && !hidden.contains(version.dot());
             versions.add(isRenewed ? new Version(version.dot(), sibling.renewedUntil(expires)) : version);
             isAnyRenewed |= isRenewed;
         }

@@ -4,10 +4,8 @@ import static dev.stator.node.version.Notation.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a merge remembers of replaced versions (PROTOCOL §1). */
+/** What a merge keeps of replaced versions (PROTOCOL §1). */
 class MergeTest {
     @Test
     void mergeRemembersTheWriteBehindAReplacedVersion() {
@@ -20,27 +18,17 @@ class MergeTest {
         assertThat(next.merge(old)).isEqualTo(merged);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"text/plain", "text/plain;stator-import=incomplete"})
-    void writesThatHaveEachReplacedAnAttemptOfTheOtherBothStay(String type) {
-        Sibling one = Spelled.value(new WriteIdentity(1), Notation.TIME, type, 1, new byte[0]);
-        Sibling two = Spelled.value(new WriteIdentity(2), Notation.TIME, type, 2, new byte[0]);
+    @Test
+    void laterAttemptOfARegisterKeepsTheRenewalOfTheEarlierOne() {
+        Sibling write = Spelled.value(new WriteIdentity(1), 0, Spelled.withTtl("text/plain", 1_000), 1, new byte[0]);
+        KeyState earlier =
+                KeyState.register(new Dot(Actor.ofRegisters(1), 1), write).state();
+        KeyState later =
+                KeyState.register(new Dot(Actor.ofRegisters(2), 2), write).state();
 
-        KeyState merged = inTurn("A", one, two).merge(inTurn("B", two, one));
+        KeyState merged = later.merge(Renewal.of(earlier, 0, 9_000));
 
-        assertThat(merged.values()).extracting(Version::sibling).containsExactlyInAnyOrder(one, two);
-
-        Sibling third = Spelled.value(new WriteIdentity(3), Notation.TIME, "", 3, new byte[0]);
-        KeyState concurrent = KeyState.EMPTY
-                .put(CausalContext.EMPTY, third, Notation.actor("C"))
-                .state();
-        assertThat(merged.merge(concurrent).values())
-                .extracting(Version::sibling)
-                .containsExactlyInAnyOrder(one, two, third);
-    }
-
-    private static KeyState inTurn(String node, Sibling first, Sibling second) {
-        KeyState.Put put = KeyState.EMPTY.put(CausalContext.EMPTY, first, Notation.actor(node));
-        return put.state().put(put.ack(), second, Notation.actor(node)).state();
+        assertThat(merged).isEqualTo(Renewal.of(later, 0, 9_000));
+        assertThat(Renewal.of(earlier, 0, 9_000).merge(later)).isEqualTo(merged);
     }
 }
