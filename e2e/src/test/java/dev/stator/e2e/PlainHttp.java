@@ -37,6 +37,10 @@ final class PlainHttp {
         return send(request(node, key).PUT(HttpRequest.BodyPublishers.ofString(value)));
     }
 
+    Answer delete(int node, String key) throws InterruptedException {
+        return send(request(node, key).DELETE());
+    }
+
     Answer patch(int node, String key, String writeId, String json) throws InterruptedException {
         return send(request(node, key)
                 .header("Content-Type", "application/merge-patch+json")

@@ -127,6 +127,19 @@ public final class AntiEntropy {
         }
     }
 
+    /** The shard's loop has stalled, so the other owners may have writes that never arrived here. */
+    public void stalled() {
+        schedule.selfReturned();
+        if (!isRunning && schedule.isAnyDue()) {
+            pause();
+        }
+    }
+
+    /** May this owner have writes that only hints have acknowledged with it (PROTOCOL rule 48)? */
+    public boolean mayHaveMissedWritesOf(int partition, DiskId owner) {
+        return schedule.missed().mayBeAt(partition, owner);
+    }
+
     public void sweepChanged(SweepSeen sweep) {
         tombstones.sweepChanged(sweep);
         clockPruning.sweepChanged(sweep);

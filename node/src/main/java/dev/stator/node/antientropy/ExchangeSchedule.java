@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Chooses which partition is compared with which owner next. Pure.
  *
  * <ol>
- *   <li>Pairs that are due come first: those of an owner that is back in reach or of a move that has ended, and those
- *       whose exchange failed or did not finish.
+ *   <li>Pairs that are due come first: those of an owner that is back in reach or of a move that has ended, those
+ *       whose exchange failed or did not finish, and all after a start or a stall of this node.
  *   <li>Otherwise, and after each failed exchange, partitions take turns, each with one of its owners.
  * </ol>
  *
@@ -39,6 +39,7 @@ final class ExchangeSchedule {
     private final int shards;
     private final Map<Pair, Long> due = new LinkedHashMap<>(); // and the number of the change that made them due
     private final Set<Pair> underWay = new HashSet<>();
+    private final MissedWrites missed = new MissedWrites();
     private @Nullable ClusterView view;
     private List<Integer> owned = List.of();
     private int apart;
@@ -67,21 +68,49 @@ final class ExchangeSchedule {
         boolean isNoneBack = before != null
                 && before.exceptions().keySet().stream()
                         .noneMatch(diskId -> !before.isReachable(diskId) && next.isReachable(diskId));
-        if (!isNewRing && isNoneBack) {
-            return;
+        if (before == null) {
+            selfReturned();
+        } else if (isNewRing || !isNoneBack) {
+            addDue(before, next);
         }
+        missed.viewChanged(next, due.keySet());
+    }
+
+    private void addDue(ClusterView before, ClusterView next) {
         for (int partition : owned) {
             Placement placement = next.ring().placement(partition);
-            boolean isNew = before == null
-                    || placement.move().isEmpty()
-                            && placement.version()
-                                    != before.ring().placement(partition).version();
+            boolean isNew = placement.move().isEmpty()
+                    && placement.version() != before.ring().placement(partition).version();
             for (DiskId peer : peers(next, partition)) {
-                if (isNew || before == null || !before.isReachable(peer)) {
-                    due.put(new Pair(partition, peer), changes);
+                Pair pair = new Pair(partition, peer);
+                if (isNew || !before.isReachable(peer)) {
+                    due.put(pair, changes);
+                }
+                if (!before.isReachable(peer)) {
+                    missed.peerReturned(pair);
                 }
             }
         }
+    }
+
+    /** This node has started, or has stalled for so long that peers may have given up on it. */
+    void selfReturned() {
+        ClusterView now = view;
+        if (now == null) {
+            return;
+        }
+        changes++;
+        for (int partition : owned) {
+            for (DiskId peer : peers(now, partition)) {
+                Pair pair = new Pair(partition, peer);
+                due.put(pair, changes);
+                missed.selfReturned(pair);
+            }
+        }
+    }
+
+    MissedWrites missed() {
+        return missed;
     }
 
     private void count(ClusterView next) {
@@ -209,6 +238,7 @@ final class ExchangeSchedule {
             equalTurns++;
         } else if (since <= begun) {
             due.remove(pair);
+            missed.compared(pair);
         }
     }
 

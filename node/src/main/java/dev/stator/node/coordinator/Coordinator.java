@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -90,6 +91,11 @@ public final class Coordinator {
     public void heedLinks(LongSupplier renewalDelayMillis, Predicate<Feature> hasOlderLink) {
         context.renewalDelayMillis = renewalDelayMillis;
         context.hasOlderLink = hasOlderLink;
+    }
+
+    /** @param missed tells whether this node may have missed writes of a partition that an owner has (rule 48) */
+    public void heedMissedWrites(BiPredicate<Integer, DiskId> missed) {
+        context.mayHaveMissedWritesOf = missed;
     }
 
     /** Brings a state, or a run of them, from a linked store to its owners. {@code then} may run inside the call. */

@@ -15,6 +15,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -33,6 +34,9 @@ import java.util.function.Supplier;
  * the time that is left. After silence for that fifth, another node gets it too, under the same identity. A node that
  * declines in time, since it still waits for other owners, gets one turn of three quarters (rule 44). If no node takes
  * the write since the rings of this node and of an owner differ, it begins anew a little later.
+ *
+ * <p>The second attempt fails if it cannot ask enough owners, or if its node hangs too. So once the silent node is out
+ * of reach, the write begins anew, as its client's retry would. A refusal then counts as "unknown".
  */
 final class ForwardOperation {
     private static final double TURN_SHARE = 0.2;
@@ -48,6 +52,7 @@ final class ForwardOperation {
     private final ForwardDecision decision;
     private final List<ForwardCall> calls = new ArrayList<>(2);
     private Clock.Ticks silentAt; // of the latest first attempt
+    private Optional<DiskId> awaited = Optional.empty(); // its node, if that was in reach
     private Timers.Timer timer = Timers.Timer.NONE;
     private boolean haveRingsDiffered;
     private boolean hasGivenLongTurn;
@@ -164,6 +169,7 @@ final class ForwardOperation {
         }
         if (step instanceof Step.Send send) {
             if (!send.isSecond()) {
+                awaited = Optional.of(send.to().diskId()).filter(this::isInReach);
                 awaitSilence(TURN_SHARE);
             }
             send(send);
@@ -208,10 +214,24 @@ final class ForwardOperation {
             end(context.indeterminate(0));
             return;
         }
+        if (decision.hasBeenSilent() && awaited.filter(node -> !isInReach(node)).isPresent()) {
+            stop();
+            begin(context, write, client, deadline, this::endAfterSilence);
+            return;
+        }
         take(decision.afterSilence());
         if (!ended) {
-            schedule(remaining());
+            schedule(Math.min(AGAIN_MILLIS, remaining()));
         }
+    }
+
+    private boolean isInReach(DiskId node) {
+        return context.route(write.key()).view().isReachable(node);
+    }
+
+    private void endAfterSilence(WriteOutcome outcome) {
+        boolean isKnown = outcome instanceof WriteOutcome.Written || outcome instanceof WriteOutcome.NothingToDelete;
+        then.accept(isKnown ? outcome : context.indeterminate(0));
     }
 
     private void schedule(long millis) {
@@ -225,15 +245,19 @@ final class ForwardOperation {
 
     private void end(WriteOutcome outcome) {
         if (!ended) {
-            ended = true;
-            calls.forEach(ForwardCall::giveUp);
-            timer.cancel();
+            stop();
             if (haveRingsDiffered && isWithoutCoordinator(outcome) && remaining() > AGAIN_MILLIS) {
                 context.timers.after(AGAIN_MILLIS, () -> begin(context, write, client, deadline, then));
             } else {
                 then.accept(outcome);
             }
         }
+    }
+
+    private void stop() {
+        ended = true;
+        calls.forEach(ForwardCall::giveUp);
+        timer.cancel();
     }
 
     private static boolean isWithoutCoordinator(WriteOutcome outcome) {

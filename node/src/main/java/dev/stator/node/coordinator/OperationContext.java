@@ -29,6 +29,7 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
+import dev.stator.ring.RingState;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -80,6 +82,7 @@ final class OperationContext {
     Consumer<Key> writeReport = key -> {};
     Predicate<Feature> hasOlderLink = feature -> false;
     LongSupplier renewalDelayMillis = () -> 0;
+    BiPredicate<Integer, DiskId> mayHaveMissedWritesOf = (partition, owner) -> false;
     private @Nullable ClusterView view;
 
     OperationContext(
@@ -190,6 +193,18 @@ final class OperationContext {
                 then);
     }
 
+    /** The owners in reach that may be the only ones with an acknowledged write of the key (PROTOCOL rule 48). */
+    List<DiskId> ownersAhead(Route route, Key key) {
+        RingState ring = route.view().ring();
+        if (!settings.isSloppy() || ring.members().size() <= ring.factor()) { // no hint counts for a write
+            return List.of();
+        }
+        int partition = ring.partitionOf(key);
+        return route.readers().stream()
+                .filter(owner -> mayHaveMissedWritesOf.test(partition, owner))
+                .toList();
+    }
+
     /** The other owners that reads ask, the nearest first. */
     List<DiskId> otherReaders(Route route) {
         return route.view().othersByReach(route.readers(), network::roundTripMillis);
@@ -292,15 +307,16 @@ final class OperationContext {
     /**
      * Why this node leaves the write to another one, before anything is done (PROTOCOL rule 8); null if it coordinates.
      * With little disk space it leaves puts to others, and takes them only if all others refuse and the disk is not
-     * full. It never leaves deletes. With a wrong clock it leaves renewals, and writes that need a stamp (PROTOCOL rule
-     * 17).
+     * full. It never leaves deletes, and takes its turn for nested patches until the disk is full. With a wrong clock
+     * it leaves renewals, and writes that need a stamp (PROTOCOL rules 17 and 41).
      */
     Reply.@Nullable Reason reluctance(ClusterView view, ClientWrite write, Attempt attempt) {
         if ((settings.keepsLastOnly() || write.operation().renews()) && view.isClockOff() && !attempt.isLast()) {
             telemetry.count(Telemetry.Counter.CLOCK_OFF);
             return Reply.Reason.CLOCK;
         }
-        boolean hasRoom = attempt.isLast() ? view.disk(self()).takesWrites() : view.coordinatesPuts(self());
+        boolean hasRoom = view.coordinatesPuts(self())
+                || view.disk(self()).takesWrites() && (attempt.isLast() || write.isNestedPatch());
         if (write.isDelete() || hasRoom) {
             return null;
         }

@@ -19,7 +19,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A cleanup asks all owners if most are in reach, and waits for these until the hedge time (rules 39 and 43). A
- * nested patch also waits for the owner that may have applied the one before it (rule 41).
+ * nested patch also waits for the owner that may have applied the one before it (rule 41). After an interruption, each
+ * write waits for the owners that may have acknowledged writes without this node (rule 48).
  */
 final class ReadBeforeWrite implements WritePhase {
     private static final int FALLBACKS_MAX = 8;
@@ -83,6 +83,9 @@ final class ReadBeforeWrite implements WritePhase {
         if (scope.isNestedPatch()) {
             scope.route().previousInTurn().ifPresent(asked::await);
         }
+        if (plan.readsFirst()) {
+            context.ownersAhead(scope.route(), scope.key()).forEach(asked::await);
+        }
         boolean needsHints = plan.readsFirst() && context.isBehind(scope.route(), scope.key());
         if (isDone() && !needsHints && !plan.isCleanup()) {
             next.decide(plan, asked);
@@ -124,10 +127,9 @@ final class ReadBeforeWrite implements WritePhase {
         long hedgeMillis = context.hedgeMillis() + (asksAll ? farthestMillis() : 0);
         timer = context.timers.after(Math.min(hedgeMillis, untilStartBy() / 2), this::hedge);
         int wanted = hints.isComplete() && !asksAll ? asked.wanted() : notAsked.size();
-        Optional<DiskId> previous = asked.awaitedOwner();
-        if (previous.isPresent()) {
-            wanted -= notAsked.remove(previous.get()) ? 1 : 0; // an owner that a move replaces counts for no quorum
-            ask(previous.get(), true);
+        for (DiskId owner : asked.awaitedOwners()) {
+            wanted -= notAsked.remove(owner) ? 1 : 0; // an owner that a move replaces counts for no quorum
+            ask(owner, true);
         }
         askMore(wanted);
     }
@@ -198,7 +200,7 @@ final class ReadBeforeWrite implements WritePhase {
 
     private boolean isDone() {
         boolean isCleanupWaiting = asked.awaitsFurtherOwners() && nextRoundAt == null;
-        return asked.isEnough() && asked.isConclusive() && asked.awaitedOwner().isEmpty() && !isCleanupWaiting;
+        return asked.isEnough() && asked.isConclusive() && asked.awaitedOwners().isEmpty() && !isCleanupWaiting;
     }
 
     /** A second attempt, and a condition with fewer than R answers, go on only to be refused. */

@@ -8,6 +8,7 @@ import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.DiskId;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +26,12 @@ final class ReadBeforeWriteDecision {
     private final Map<DiskId, KeyState> answers = new LinkedHashMap<>();
     private final Map<DiskId, KeyState> hints = new LinkedHashMap<>(0);
     private final Set<DiskId> fallbacks = new HashSet<>(0); // that have answered in the place of silent owners
+    private final Set<DiskId> awaitedOwners = new LinkedHashSet<>(0);
     private HintAnswers searched = HintAnswers.NOT_NEEDED;
     private List<DiskId> ownersHere = List.of();
     private @Nullable KeyState ownBefore;
     private @Nullable List<DiskId> awaited; // by a cleanup
     private boolean isEveryOwnerAwaited;
-    private @Nullable DiskId awaitedOwner;
 
     /** @param wanted how many other owners must answer */
     ReadBeforeWriteDecision(int wanted) {
@@ -97,18 +98,18 @@ final class ReadBeforeWriteDecision {
         return answers.size() + fallbacks.size();
     }
 
-    /** The write needs a reply of this owner, although other answers are enough (rule 41). */
+    /** The write needs a reply of this owner, although other answers are enough (rules 41 and 48). */
     void await(DiskId owner) {
-        awaitedOwner = owner;
+        awaitedOwners.add(owner);
     }
 
-    Optional<DiskId> awaitedOwner() {
-        return Optional.ofNullable(awaitedOwner);
+    List<DiskId> awaitedOwners() {
+        return List.copyOf(awaitedOwners);
     }
 
     /** The node has answered or refused. */
     void replied(DiskId node) {
-        awaitedOwner = node.equals(awaitedOwner) ? null : awaitedOwner;
+        awaitedOwners.remove(node);
     }
 
     /** @param self this node, if it is an owner */

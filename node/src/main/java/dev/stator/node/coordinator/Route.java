@@ -32,7 +32,7 @@ record Route(ClusterView view, Placement placement) {
     }
 
     boolean takesTurn(DiskId owner) {
-        return view.isReachable(owner) && view.coordinatesPuts(owner);
+        return view.isReachable(owner) && view.disk(owner).takesWrites();
     }
 
     /** The owner in reach that applied nested patches while this node was away, or before it became an owner. */

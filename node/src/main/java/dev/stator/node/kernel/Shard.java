@@ -79,6 +79,9 @@ public final class Shard {
 
     private static final long PACE_EVERY_MILLIS = 1000;
 
+    /** Peers close their connections to a loop that is silent for longer, and drop what they had queued for it. */
+    private static final long STALL_MILLIS = 1500;
+
     private final ShardConfig config;
     private final Ports ports;
     private final Versioning versioning;
@@ -95,6 +98,7 @@ public final class Shard {
     private final PeerPaces paces = new PeerPaces();
     private PaceReport paceReport = (peer, isSlow) -> {};
     private volatile Load load = new Load(0, 0);
+    private Clock.Ticks awakeAt;
     private @Nullable ClusterView view;
     private @Nullable RingState settled;
     private volatile boolean isSealed;
@@ -102,6 +106,7 @@ public final class Shard {
     public Shard(ShardConfig config, Ports ports) {
         this.config = config;
         this.ports = ports;
+        this.awakeAt = ports.clock().monotonic();
         this.calls =
                 new Calls(config.index(), ports.randomness().bits(), ports.timers(), this::awakeNanos, this::ended);
         StoreSettings settings = config.settings();
@@ -202,6 +207,7 @@ public final class Shard {
                 new LinkedShard(records, hints, coordinator, antiEntropy));
         coordinator.reportWrites(links::written);
         coordinator.heedLinks(links::renewalDelayMillis, links::isAnyWithout);
+        coordinator.heedMissedWrites(this::mayHaveMissedWritesOf);
         replica.reportHandoffs(links::handedOff);
     }
 
@@ -290,7 +296,22 @@ public final class Shard {
         }
     }
 
+    /** A request may be the first task after a stall. */
+    private boolean mayHaveMissedWritesOf(int partition, DiskId owner) {
+        noticeStall();
+        return antiEntropy.mayHaveMissedWritesOf(partition, owner);
+    }
+
+    private void noticeStall() {
+        Clock.Ticks before = awakeAt;
+        awakeAt = ports.clock().monotonic();
+        if (before.millisUntil(awakeAt) > STALL_MILLIS) {
+            antiEntropy.stalled();
+        }
+    }
+
     private void reviewPaces() {
+        noticeStall();
         load = new Load(coordinator.underWay(), coordinator.underWayMax());
         reviewSeal();
         paces.recovered(ports.clock().monotonic()).forEach(peer -> paceReport.changed(peer, false));
@@ -315,6 +336,10 @@ public final class Shard {
     /** Comparisons with other owners that are unfinished. Any thread. */
     int treePairsDue() {
         return antiEntropy.pairsDue();
+    }
+
+    void repair(Key key) {
+        antiEntropy.repair(key);
     }
 
     /** Adopts a sweep number. Other members hear of it only afterwards. */

@@ -7,7 +7,7 @@ public enum DiskState {
     /** From 85 %: no incoming transfers, and hints only where no other fallback has more room. */
     FILLING,
 
-    /** From 92 %: the node coordinates no puts. */
+    /** From 92 %: the node coordinates no puts, except nested patches. */
     SCARCE,
 
     /** From 95 %: the node takes no copies of puts. They go to fallbacks. */

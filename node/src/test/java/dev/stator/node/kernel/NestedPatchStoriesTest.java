@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Request;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Patches of the members within a field (PROTOCOL rules 38 and 41). */
 class NestedPatchStoriesTest extends PatchStories {
@@ -34,8 +36,10 @@ class NestedPatchStoriesTest extends PatchStories {
         assertThat(shown(wide.node("b"))).containsExactly("{'prefs':{'tz':'CET','ui':{'size':2,'theme':'dark'}}}");
     }
 
-    @Test
-    void concurrentNestedPatchesAtAnyNodesAreAppliedInTurn() {
+    @ParameterizedTest
+    @EnumSource(names = {"OK", "SCARCE"})
+    void concurrentNestedPatchesAtAnyNodesAreAppliedInTurn(DiskState disks) {
+        story.disk(disks, "a", "b", "c", "d");
         a.written(patch("{'items':{'tea':1,'egg':1}}"));
         story.hold(Request.Write.class);
 

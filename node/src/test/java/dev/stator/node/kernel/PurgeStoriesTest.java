@@ -110,6 +110,7 @@ class PurgeStoriesTest {
 
     @Test
     void ownerWithAnotherValueGetsTheTombstone() { // FAILURES 51
+        story.pass(100); // the owners compare the partition after their start
         adopted(5);
         story.hold(Request.Write.class); // nothing is repaired until later
         story.hold("a", "c");

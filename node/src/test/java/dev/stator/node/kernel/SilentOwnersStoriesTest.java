@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write is decided without the owners' answers only where that keeps it writable (PROTOCOL rule 44). */
 class SilentOwnersStoriesTest {
@@ -103,6 +104,26 @@ class SilentOwnersStoriesTest {
         story.hold("d", "c");
 
         assertThat(story.node("d").written(put("tea")).hinted()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void forwardedPutIsAcknowledgedThoughItsFirstOwnerHangs(boolean isSecondOwnerStopped) {
+        Story story = Story.of(3, 2, 2, "a", "b", "c", "d");
+        for (String living : List.of("c", "d")) {
+            story.hold(living, "a");
+            story.hold(living, "b");
+            story.node(living).cannotReach(isSecondOwnerStopped ? new String[] {"b"} : new String[0]);
+        }
+
+        List<WriteOutcome> outcomes = story.node("d").start(put("tea"));
+        story.pass(2_000);
+        story.node("c").cannotReach("a", "b");
+        story.node("d").cannotReach("a", "b");
+        story.pass(2_000);
+
+        assertThat(outcomes).singleElement().isInstanceOf(WriteOutcome.Written.class);
+        assertThat(Story.valuesOf(story.node("c").stored())).containsExactly("tea");
     }
 
     @Test

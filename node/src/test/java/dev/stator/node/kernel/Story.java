@@ -73,6 +73,7 @@ import org.jspecify.annotations.Nullable;
 public final class Story {
     public static final Key KEY = Key.of("cart");
     private static final long COPY_BYTES_MAX = 32 << 20;
+    private static final long FIRST_COMPARISONS_MILLIS = 50;
 
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Deque<Runnable> ready = new ArrayDeque<>();
@@ -122,12 +123,25 @@ public final class Story {
 
     private static Story of(StoreSettings settings, String... names) {
         Story story = new Story(settings);
+        boolean hasFallbacks = names.length > settings.factor();
+        story.nowMillis -= hasFallbacks ? FIRST_COMPARISONS_MILLIS : 0;
         for (String name : names) {
             story.nodes.put(name, story.new Node(new DiskId(0, story.nodes.size() + 1)));
         }
         RingState ring = story.ring(1, 1, List.of(names).subList(0, settings.factor()));
         story.nodes.values().forEach(node -> node.see(ring));
+        if (hasFallbacks) {
+            story.compareOnce();
+        }
         return story;
+    }
+
+    /** Until then, the writes of a store with fallback nodes wait for all owners (PROTOCOL rule 48). */
+    private void compareOnce() {
+        comparesTrees = true;
+        pass(FIRST_COMPARISONS_MILLIS);
+        comparesTrees = false;
+        counters.clear();
     }
 
     RingState ring(long epoch, int version, List<String> owners) {

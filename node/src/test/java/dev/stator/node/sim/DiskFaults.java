@@ -77,6 +77,11 @@ final class DiskFaults {
         }
     }
 
+    /** Most disks are so full that their nodes leave puts to others, but still store them. */
+    static void fillNearly(SimCluster cluster, Chance chance) {
+        cluster.nodes().forEach(node -> node.fillDisk(chance.happens(0.8) ? 0.93 : 0.3));
+    }
+
     /** One disk or all disks fill up, and later have free space again (FAILURES 92, 96). */
     static void fill(SimCluster cluster, Chance chance) {
         boolean strikesAll = chance.happens(0.4);

@@ -13,6 +13,7 @@ final class Faults {
     static final Fault ROLLING_RESTARTS = Fault.of("rolling-restarts", 3 * SECONDS, NodeFaults::restartNext);
     static final Fault GRACEFUL_RESTARTS = Fault.of("graceful-restarts", SECONDS, NodeFaults::restartNextGracefully);
     static final Fault BRIEF_PAUSES = Fault.of("brief-pauses", 2 * SECONDS, NodeFaults::pauseBriefly);
+    static final Fault OUTAGES = Fault.of("outages", SECONDS, Outages::strike);
     static final Fault RELEASES = Fault.of("releases", 4 * SECONDS, NodeFaults::changeRelease);
     static final Fault CLOCK_JUMPS = Fault.of("clock-jumps", 5 * SECONDS, NodeFaults::setClock);
 
@@ -34,6 +35,7 @@ final class Faults {
     static final Fault WRITE_ERRORS = Fault.of("write-errors", 6 * SECONDS, DiskFaults::failWrite);
     static final Fault BIT_FLIPS = Fault.of("bit-flips", 5 * SECONDS, DiskFaults::flipBits);
     static final Fault FULL_DISKS = Fault.of("full-disks", 6 * SECONDS, DiskFaults::fill);
+    static final Fault SCARCE_DISKS = Fault.of("scarce-disks", 6 * SECONDS, DiskFaults::fillNearly);
 
     static final Fault ROLLBACKS = Fault.of("rollbacks", 2 * SECONDS, LostDiskFaults::rollBack);
     static final Fault CLONES = Fault.of("clones", 4 * SECONDS, LostDiskFaults::copy);

@@ -1,6 +1,7 @@
 package dev.stator.node.sim;
 
 import static dev.stator.node.sim.RequestKind.DELETE;
+import static dev.stator.node.sim.RequestKind.DELETE_WITH_CONTEXT;
 import static dev.stator.node.sim.RequestKind.GET;
 import static dev.stator.node.sim.RequestKind.PUT;
 import static dev.stator.node.sim.RequestKind.PUT_IF;
@@ -52,6 +53,12 @@ enum Purpose {
     /** The last steps of purges: each busy phase ends with one of the {@link PurgeRaces}, and no fault strikes. */
     PURGE_RACES,
 
+    /**
+     * Keys with few writes, which remember each of them (PROTOCOL rules 8, 12 and 48): each user soon goes on to other
+     * keys, and {@link Outages} are the only fault.
+     */
+    QUIET_KEYS,
+
     /** Objects of fields (PROTOCOL §7): the users are {@link Shopper}s, under the faults that the swarm has drawn. */
     PATCHES,
 
@@ -76,6 +83,7 @@ enum Purpose {
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
     private static final double MOVED = 0.12;
+    private static final double QUIET_FROM = 0.84;
     private static final double RENEWING_FROM = 0.86;
     private static final double PATCHING_FROM = 0.9;
 
@@ -83,6 +91,9 @@ enum Purpose {
         double dice = chance.fork("apart").fraction();
         if (dice >= RENEWING_FROM) {
             return dice >= PATCHING_FROM ? PATCHES : RENEWALS;
+        }
+        if (dice >= QUIET_FROM) {
+            return QUIET_KEYS;
         }
         if (dice >= STRAGGLING_FROM) {
             double beyond = dice - STRAGGLING_FROM - STRAGGLING;
@@ -136,6 +147,7 @@ enum Purpose {
             case REFUSALS -> refusals(swarm, chance);
             case STRAGGLERS -> stragglers(swarm, chance);
             case PURGE_RACES -> purgeRaces(swarm, chance);
+            case QUIET_KEYS -> quietKeys(swarm, chance);
             case EXPIRY -> expiry(swarm, chance);
             case RENEWALS -> renewals(swarm, chance);
             default -> throw new IllegalStateException("no swarm is defined for " + this);
@@ -157,6 +169,26 @@ enum Purpose {
         swarm.operationsMax = 1000;
         swarm.delayNanos = chance.logarithmic(MILLIS / 2, 10 * MILLIS);
         swarm.timeoutMillisMax = 5_000;
+        swarm.faults.putAll(some(chance, 0.4, 2 * SECONDS, Faults.SCARCE_DISKS));
+    }
+
+    private static void quietKeys(Swarm swarm, Chance chance) {
+        swarm.faults = some(chance, 1, SECONDS / 2, Faults.OUTAGES);
+        swarm.nodes = chance.between(4, 5);
+        swarm.setStore(new int[] {3, 2, 2}, StoreSettings.QuorumMode.SLOPPY, 4, StoreSettings.Durability.FSYNC);
+        swarm.hasPrivateKeys = true;
+        swarm.users = 8;
+        swarm.keys = 160;
+        swarm.thinkNanos = 400 * MILLIS;
+        swarm.chaosNanos = 60 * SECONDS;
+        swarm.operationsMax = 1000;
+        swarm.hintBytesMax = Swarm.HINT_BYTES_USUALLY;
+        swarm.delayNanos = chance.logarithmic(MILLIS / 2, 10 * MILLIS);
+        swarm.fsyncNanos = chance.logarithmic(MILLIS, 5 * MILLIS);
+        swarm.skewMillis = 0;
+        swarm.timeoutMillisMax = 10_000;
+        swarm.requestKinds = new EnumMap<>(Map.of(PUT, 4, PUT_WITH_CONTEXT, 1, DELETE, 3, DELETE_WITH_CONTEXT, 1));
+        swarm.lifetimes = Lifetimes.USUAL;
     }
 
     private static void deletion(Swarm swarm, Chance chance) {

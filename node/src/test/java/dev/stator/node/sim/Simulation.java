@@ -138,6 +138,12 @@ public final class Simulation {
             history.add(questions);
             history.add(hidden);
             history.add(new OneVersion(history, cluster));
+            history.add(new StalledAttempts(history, registry, purges));
+            if (swarm.purpose == Purpose.QUIET_KEYS) {
+                Outages outages = new Outages(history, cluster);
+                registry.whenMade((made, state) -> outages.decided(made.write(), state.known()));
+                history.add(outages);
+            }
             history.add(new RecentWrites(history, cluster));
             history.add(new Conditions(history, registry, cluster));
             history.add(new AppliedAnswers(history, cluster, registry, purges));

@@ -88,6 +88,8 @@ class SimulationTest {
             "checked a list with valuesSince",
             "checked for one version",
             "decided without an earlier write",
+            "stored an attempt of a replaced write",
+            "checked a write after the return of owners",
             "checked a condition that held");
 
     @Test

@@ -26,6 +26,7 @@ import java.util.Optional;
  */
 final class User {
     private static final int TRIES_MAX = 4;
+    private static final int WRITES_PER_QUIET_KEY = 5;
     private static final int PADDING_MAX = 60;
     private static final double DELETING_SHARE = 0.8;
     private static final double EXPIRING = 0.5;
@@ -90,7 +91,9 @@ final class User {
             scheduleNext();
             return;
         }
-        Key key = chance.oneOf(keys);
+        Key key = cluster.swarm().purpose == Purpose.QUIET_KEYS
+                ? keys.get(writes.size() / WRITES_PER_QUIET_KEY % keys.size())
+                : chance.oneOf(keys);
         RequestKind kind =
                 deletesNow() ? cluster.swarm().purpose.lastRequest(keys.indexOf(key)) : chance.oneOf(requestKinds);
         if (kind == RequestKind.GET) {

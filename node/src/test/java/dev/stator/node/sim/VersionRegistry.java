@@ -27,14 +27,19 @@ import java.util.function.BiConsumer;
  * writes, and versions without a write, and knows which version may replace which.
  */
 final class VersionRegistry implements Checker {
-    /** A version, and the node and generation that made it. */
-    record Made(Dot dot, UserWrite write, int order, SimNode maker, int generation) {}
+    /**
+     * A version, and the node and generation that made it.
+     *
+     * @param firstOrder the order of the first version of its write
+     */
+    record Made(Dot dot, UserWrite write, int order, int firstOrder, SimNode maker, int generation) {}
 
     private final History history;
     private final Map<Key, Map<Dot, Made>> made = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> deletes = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> expiring = new HashMap<>();
     private final Map<WriteIdentity, UserWrite> expiredByTombstone = new HashMap<>();
+    private final Map<UserWrite, Integer> firstOrders = new HashMap<>();
     private int order;
     private BiConsumer<Made, KeyState> onMade = (version, state) -> {};
 
@@ -44,7 +49,7 @@ final class VersionRegistry implements Checker {
 
     /** {@code then} gets each new version, and its coordinator's state with it. */
     void whenMade(BiConsumer<Made, KeyState> then) {
-        onMade = then;
+        onMade = onMade.andThen(then);
     }
 
     @Override
@@ -69,7 +74,8 @@ final class VersionRegistry implements Checker {
                 history.violated(
                         "each version has a write", node + " has " + version + ", which no user wrote; key=" + key);
             } else if (known == null) {
-                Made next = new Made(version.dot(), author.get(), order++, node, node.generation());
+                int firstOrder = firstOrders.computeIfAbsent(author.get(), any -> order);
+                Made next = new Made(version.dot(), author.get(), order++, firstOrder, node, node.generation());
                 of(key).put(version.dot(), next);
                 onMade.accept(next, after.state());
                 coversAllDots(version, author.get(), after, node);
@@ -151,7 +157,7 @@ final class VersionRegistry implements Checker {
     /**
      * Returns whether {@code newer} may replace {@code older}. A write with a context may replace the versions in the
      * context, and all other versions of the same writes (PROTOCOL rule 12). A write without a context may replace all
-     * older versions.
+     * older versions, and all other versions of their writes.
      */
     static boolean mayReplace(Made newer, Made older) {
         if (newer == older) {
@@ -159,7 +165,7 @@ final class VersionRegistry implements Checker {
         }
         Optional<CausalContext> context = newer.write().request().context();
         if (context.isEmpty()) {
-            return older.order() < newer.order();
+            return (older.write() == newer.write() ? older.order() : older.firstOrder()) < newer.order();
         }
         DottedSet dots = context.get().dots();
         if (dots.contains(older.dot())) {

@@ -36,6 +36,10 @@ final class VersionMutants {
             breaking("rule 12: a context that covers one dot of a write covers all", "only the covered dot goes")
                     .foundBy(4)
                     .in("version/KeyState", "further.add(version.dot());", "further.clear();"),
+            breaking("rule 12: a replaced write is hidden under all its dots", "stalled attempt is shown")
+                    .foundBy(228)
+                    .among("QUIET_KEYS")
+                    .in("version/KeyState", "withoutReplacedAttempts().expiredBy(now);", "expiredBy(now);"),
             breaking("§1: merge keeps what the other does not know", "merge keeps the larger dot only")
                     .foundBy(1)
                     .in(

@@ -128,6 +128,22 @@ final class WriteMutants {
                             "coordinator/WriteOperation",
                             "context.timers.after(scope.remainingMillis(),",
                             "context.timers.after(2L * scope.remainingMillis(),"),
+            breaking("rule 8: a write begins anew once its silent node is out of reach", "two attempts at most")
+                    .foundBy(14)
+                    .among("QUIET_KEYS")
+                    .in("coordinator/ForwardOperation", "if (decision.hasBeenSilent() &&", "if (write == null &&"),
+            breaking("rule 48: a write waits for owners that may be ahead", "returned owners ask only each other")
+                    .foundBy(55)
+                    .among("QUIET_KEYS")
+                    .in("coordinator/ReadBeforeWrite", "if (plan.readsFirst()) {", "if (plan == null) {"),
+            breaking("rule 48: a node that has stalled may have missed writes", "stall is not noticed")
+                    .foundBy(14)
+                    .among("QUIET_KEYS")
+                    .in("kernel/Shard", "> STALL_MILLIS) {", "> 1_000 * STALL_MILLIS) {"),
+            breaking("rule 41: an owner takes its turn until its disk is full", "no turns on scarce disks")
+                    .foundBy(73)
+                    .among("in turn.*scarce")
+                    .in("coordinator/Route", "view.disk(owner).takesWrites()", "view.coordinatesPuts(owner)"),
             breaking("rule 44: a write waits until W nodes have answered", "decided while the owners are silent")
                     .foundBy(11)
                     .in("coordinator/ReadBeforeWrite", ">= context.holdersNeeded(scope.route())", ">= 1"));
