@@ -236,6 +236,7 @@ final class Node {
         kernel.start(directory.ring());
         engine.disk(disk.last());
         engine.pace(background);
+        engine.repairBy(kernel::repair);
         log.info(
                 "node started name={} store={} storeId={} shards={} tls={} https={} internode={} admin={}",
                 config.name(),

@@ -59,7 +59,7 @@ class ArchitectureTest extends ArchitectureRules {
             Map.entry("rocks.index", rocksPackages("threads", "encoding")),
             Map.entry("rocks.commit", rocksPackages("threads", "encoding", "directory", "index")),
             Map.entry("rocks.database", rocksPackages("threads", "encoding", "directory", "index", "commit")),
-            Map.entry("rocks.space", rocksPackages("threads", "encoding", "database")),
+            Map.entry("rocks.space", rocksPackages("threads", "encoding", "directory", "index", "database")),
             Map.entry(
                     "rocks", rocksPackages("threads", "encoding", "directory", "index", "commit", "database", "space")),
             Map.entry("http.message", Set.of("version", "message", "port")),

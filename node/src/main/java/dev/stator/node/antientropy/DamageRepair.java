@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>All other owners that reads ask are asked for their states. Joining and leaving owners ask in the same way.
  *   <li>Enough of them must answer to include one of any W owners of an acknowledged write, without this node.
  *       Otherwise an unreadable record could become one that lacks the write, and reads would count it. With W=1 this
- *       node may be the only owner of a write, so all others must answer.
+ *       node may be the only owner of a write, so all others must answer. Fewer answers do if the record's
+ *       metadata is intact, and they have the bytes of all its versions: another owner may be damaged too.
  *   <li>The record is read once more. If memory still has it, it is written again. If not, the merged answers replace
  *       it, without an own actor, so that this node's next version gets a new name (PROTOCOL rule 2). If only a value's
  *       bytes are wrong, only they are replaced.
@@ -124,13 +126,29 @@ final class DamageRepair {
             }
             boolean isUnknown = theirs.isAbsent() && (count < answers.size() || writeQuorum == 1);
             if (count < required || isUnknown) {
-                ended(key, false);
+                completeMetadata(key, theirs);
             } else {
                 replace(key, theirs);
             }
         } catch (DotConflictException e) {
             conflict(key, e);
         }
+    }
+
+    private void completeMetadata(Key key, KeyState theirs) {
+        Consumer<StoredRecord> complete = metadata -> {
+            try {
+                KeyState whole = metadata.state().withoutBytes().merge(theirs);
+                if (!metadata.state().isAbsent() && whole.isWhole()) {
+                    replace(key, whole);
+                } else {
+                    ended(key, false);
+                }
+            } catch (DotConflictException e) {
+                conflict(key, e);
+            }
+        };
+        context.records().readMetadata(key, RecordReader.of(complete, () -> ended(key, false)));
     }
 
     private void replace(Key key, KeyState theirs) {

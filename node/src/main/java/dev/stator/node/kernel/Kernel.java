@@ -445,6 +445,12 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         return self;
     }
 
+    /** Replaces the damaged record of this key by the other owners' states. Any thread. */
+    public void repair(Key key) {
+        ShardOnLoop target = shardOf(key);
+        on(target, () -> target.shard().repair(key));
+    }
+
     private ShardOnLoop shardOf(Key key) {
         return shardOf(key.partition(partitions));
     }

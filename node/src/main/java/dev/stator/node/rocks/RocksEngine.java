@@ -17,11 +17,13 @@ import dev.stator.node.rocks.database.RocksDatabase;
 import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rocks.index.IndexBuilder;
+import dev.stator.node.rocks.space.BlobCheck;
 import dev.stator.node.rocks.space.BlobFiles;
 import dev.stator.node.rocks.space.SpaceReclaimer;
 import dev.stator.node.rocks.threads.ReadPool;
 import dev.stator.node.rocks.threads.ShardLoop;
 import dev.stator.node.rocks.threads.Worker;
+import dev.stator.ring.Key;
 import dev.stator.ring.RingState;
 import java.io.IOException;
 import java.util.List;
@@ -65,6 +67,7 @@ public final class RocksEngine implements AutoCloseable {
     private final IndexBuilder indexBuilder;
     private final SpaceReclaimer space;
     private final BlobFiles blobs;
+    private final BlobCheck blobCheck;
     private final ExecutorService ringSaver;
     private final Consumer<IOException> onFatal;
     private final boolean acknowledgesAfterSync;
@@ -88,7 +91,8 @@ public final class RocksEngine implements AutoCloseable {
         this.readPool = new ReadPool(options.readThreads(), options.queuedReadsMax());
         this.scanPool = new ReadPool(SCAN_THREADS, QUEUED_SCANS_MAX);
         this.indexBuilder = new IndexBuilder(database.index(), database.scans(), partitions());
-        this.blobs = new BlobFiles(database, options);
+        this.blobCheck = new BlobCheck(database, directory);
+        this.blobs = new BlobFiles(database, options, blobCheck);
         this.space = new SpaceReclaimer(database, options, blobs);
         this.ringSaver = Executors.newSingleThreadExecutor(Worker.daemons("rocks-ring"));
     }
@@ -298,6 +302,11 @@ public final class RocksEngine implements AutoCloseable {
     public void pace(BackgroundBudget budget) {
         blobs.yieldTo(budget);
         indexBuilder.start(budget);
+    }
+
+    /** @param repair gets, on a thread of the engine, each damaged record that holds collections back */
+    public void repairBy(Consumer<Key> repair) {
+        blobCheck.repairBy(repair);
     }
 
     /** The share of the ring whose records are indexed, 0 to 1. Any thread. */

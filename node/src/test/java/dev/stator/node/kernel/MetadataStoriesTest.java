@@ -114,6 +114,34 @@ class MetadataStoriesTest {
         assertThat(story.node("A").written(put("tea", "w1")).owners()).isEqualTo(1);
     }
 
+    @Test
+    void valueThatIsDamagedAtTwoOwnersIsRepairedFromTheThird() {
+        story.node("A").written(Story.put("tea"));
+        damageValue(story.node("A"));
+        damageValue(story.node("B"));
+
+        story.node("A").get();
+        story.node("B").get();
+
+        assertThat(nodes()).allMatch(node -> node.damaged.isEmpty());
+        assertThat(story.node("A").values()).containsExactly("tea");
+    }
+
+    @Test
+    void valueThatIsDamagedAtBothOwnersThatHaveItIsNotReplacedByAnOlderOne() {
+        story.node("A").written(Story.put("tea"));
+        story.hold("A", "C");
+        story.hold("A", "D");
+        story.node("A").written(Story.put("jam"));
+        story.loseHeldAndRelease();
+        damageValue(story.node("A"));
+        damageValue(story.node("B"));
+
+        assertThat(story.node("A").get()).isNotInstanceOf(ReadOutcome.Answer.class);
+
+        assertThat(story.node("A").damaged).contains(KEY);
+    }
+
     private static void damageValue(Story.Node node) {
         node.keepsMetadataIntact = true;
         node.damaged.add(KEY);

@@ -23,8 +23,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -81,32 +83,68 @@ class DiskDamageTest extends OpenEngine {
     }
 
     @Test
-    void collectionOfADamagedBlobEndsTheProcessOnce() throws Exception {
+    void scanGoesOnBehindADamagedBlob() throws Exception {
+        damageSomeBlobs();
+
+        Storage.Scan.Page page = (Storage.Scan.Page) this.<Storage.Scan>ask((storage, then) ->
+                storage.scan(Table.RECORDS, Span.ALL, null, new Storage.PageLimit(KEYS, 64 * MIB), then));
+
+        assertThat(page.entries()).hasSize(KEYS);
+        assertThat(page.entries())
+                .filteredOn(entry -> entry.record() instanceof Lookup.Failed failed && failed.isDamaged())
+                .hasSize(damagedKeys().size());
+        assertThat(exits).isEmpty();
+    }
+
+    @Test
+    void collectionOfADamagedBlobEndsTheProcessOnceAndWaitsForTheRepair() throws Exception {
+        damageSomeBlobs();
+        List<Integer> damaged = damagedKeys();
+        write(IntStream.range(0, KEYS) // each file keeps some live blobs
+                .filter(i -> i % 4 != 0 && !damaged.contains(i))
+                .<Change>mapToObj(i -> new Change.Drop(Table.RECORDS, Key.of("k" + i)))
+                .toList());
+        engine.database().compact(Family.RECORDS, null, null);
+        assertThat(engine.blobs().steer()).as("the collection has succeeded").isFalse();
+        shard.write("next", "bread").awaitSettled();
+        assertThat(exits).hasSize(1);
+
+        reopen();
+        Set<Key> reported = ConcurrentHashMap.newKeySet();
+        engine.repairBy(reported::add);
+        assertThat(engine.blobs().steer()).as("a collection has run").isFalse();
+        assertThat(reported).hasSameSizeAs(damaged);
+        damaged.forEach(
+                i -> shard.write("k" + i, record(i, BLOB_VALUE_BYTES, 0)).awaitSettled());
+        engine.blobs().steer();
+
+        assertThat(engine.lost()).isEmpty();
+        assertThat(directory.hasDamagedBlobs()).isFalse();
+        assertThat(engine.database().number("live-blob-file-size")).isLessThan((long) KEYS * BLOB_VALUE_BYTES);
+        assertThat(shard.write("next", "bread").awaitSettled().told).contains("durable");
+        assertThat(damagedKeys()).isEmpty();
+        assertThat(exits).isEmpty();
+    }
+
+    private void damageSomeBlobs() throws Exception {
         writeRecords(BLOB_VALUE_BYTES, 0);
         engine.database().compact(Family.RECORDS, null, null);
         close();
         for (String name : DatabaseFiles.names(path.resolve("db"))) {
-            Path file = path.resolve("db").resolve(name);
-            for (int at = BLOB_VALUE_BYTES / 2;
-                    name.endsWith(".blob") && at < Files.size(file);
-                    at += BLOB_VALUE_BYTES) {
-                flipBit(file, at);
+            if (name.endsWith(".blob")) {
+                flipBit(path.resolve("db").resolve(name), BLOB_VALUE_BYTES / 2);
             }
         }
         open();
+        assertThat(damagedKeys()).isNotEmpty();
+    }
 
-        for (int i = 0; i < KEYS; i++) { // each file keeps some live blobs
-            if (i % 4 != 0) {
-                write(List.of(new Change.Drop(Table.RECORDS, Key.of("k" + i))));
-            }
-        }
-        engine.database().compact(Family.RECORDS, null, null);
-        assertThat(engine.blobs().steer()).as("the collection has succeeded").isFalse();
-        shard.write("next", "bread").awaitSettled();
-
-        assertThat(exits).hasSize(1);
-        reopen();
-        assertThat(engine.lost().orElseThrow()).contains("its disk is damaged", "Blob");
+    private List<Integer> damagedKeys() {
+        List<Lookup> reads = readAll();
+        return IntStream.range(0, KEYS)
+                .filter(i -> reads.get(i) instanceof Lookup.Failed)
+                .boxed()
+                .toList();
     }
 
     /** The end of a table has its filter, index, properties and footer. */

@@ -3,6 +3,7 @@ package dev.stator.node.rocks.database;
 import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rocks.directory.DataDirectoryException;
 import dev.stator.node.rocks.directory.NativeLibrary;
+import dev.stator.node.rocks.index.RecordScans;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,10 @@ import org.slf4j.LoggerFactory;
  *       Reads of the damaged blocks still fail.
  * </ol>
  *
- * An I/O error does not count as damage: all volumes of a store may have one at the same time, and recover.
+ * A damaged blob hides no older version, so it causes no quarantine: its record is repaired, and a collection that
+ * meets it first ends the process once ({@code space.BlobCheck}).
+ *
+ * <p>An I/O error does not count as damage: all volumes of a store may have one at the same time, and recover.
  */
 public final class DiskDamage {
     private static final Logger log = LoggerFactory.getLogger(DiskDamage.class);
@@ -67,6 +71,10 @@ public final class DiskDamage {
             return failure;
         }
         try {
+            if (RecordScans.isDamagedBlob(failure)) {
+                directory.noteDamagedBlobs();
+                return new IOException("a value is damaged: the process restarts, and repairs it", failure);
+            }
             directory.noteDamage(String.valueOf(failure.getMessage()));
             return new IOException("the disk is damaged: the process restarts in quarantine", failure);
         } catch (IOException e) {

@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
  * manifest        the length of the database's MANIFEST
  * accept-rollback exists from the moment an administrator accepts lost writes until the next start (PROTOCOL rule 20)
  * damaged         the damage that a running node has found in the database ({@code database.DiskDamage})
+ * damaged-blobs   a collection has met a damaged blob, and the next one waits for its repair ({@code space.BlobCheck})
  * db/             RocksDB
  * stand-in/       an empty database, which the node opens while db/ is damaged
  * native/         RocksDB's native library
@@ -71,6 +72,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static final String ACCEPT_ROLLBACK = "accept-rollback";
     private static final String DAMAGED = "damaged";
+    private static final String DAMAGED_BLOBS = "damaged-blobs";
     private static final String STAND_IN = "stand-in";
 
     private final Path path;
@@ -403,6 +405,18 @@ public final class DataDirectory implements AutoCloseable {
 
     public void forgetDamage() throws IOException {
         Files.deleteIfExists(path.resolve(DAMAGED));
+    }
+
+    public void noteDamagedBlobs() throws IOException {
+        Files.write(path.resolve(DAMAGED_BLOBS), new byte[0]);
+    }
+
+    public boolean hasDamagedBlobs() {
+        return Files.exists(path.resolve(DAMAGED_BLOBS));
+    }
+
+    public void forgetDamagedBlobs() throws IOException {
+        Files.deleteIfExists(path.resolve(DAMAGED_BLOBS));
     }
 
     /** Creates a directory for an empty database. It shares the lock of this one, and is not closed. */

@@ -141,9 +141,7 @@ public final class PrefixScan {
     private long read(Key key, boolean values, List<Storage.Entry> entries) throws RocksDBException {
         Storage.Lookup record = scans.record(key, values);
         entries.add(new Storage.Entry(key, record));
-        return record instanceof Storage.Lookup.Found found
-                ? found.record().state().valueBytes()
-                : 0;
+        return RecordScans.valueBytes(record);
     }
 
     /** Ends the page with the last record of the partition. Returns false if the page is still empty. */

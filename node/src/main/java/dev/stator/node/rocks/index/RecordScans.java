@@ -20,18 +20,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
 
 /** Reads ranges of records, leaves and sums. Any thread; blocks. */
 public final class RecordScans {
     public static final Storage.Lookup ABSENT = new Storage.Lookup.Found(StoredRecord.ABSENT);
 
     private static final int SINGLE_READS_MIN = 4;
+
+    /** The message about a table has its path, which may have the word too. */
+    private static final Pattern DAMAGED_BLOB = Pattern.compile("(?i)^[^/]*\\bblob\\b");
 
     private final RocksDB database;
     private final Map<Family, ColumnFamilyHandle> families;
@@ -72,8 +77,53 @@ public final class RecordScans {
                     entries.add(new Storage.Entry(key, decoded(value)));
                 }
             }
+        } catch (RocksDBException e) {
+            if (!isDamagedBlob(e) || !index.isCompleteUpTo(span.last())) {
+                throw e;
+            }
+            return oneByOne(span, after, limit);
         }
         return new Storage.Scan.Page(entries, true);
+    }
+
+    /** A damaged blob ends an iterator over the records, but the index names the keys around it. */
+    private Storage.Scan.Page oneByOne(Span span, @Nullable Key after, Storage.PageLimit limit)
+            throws RocksDBException {
+        List<Storage.Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        try (Cursor keys = cursor(Family.NOTES, firstInIndex(span, after), IndexKey.after(span.last()), false, null)) {
+            for (keys.atFirst(); keys.isValid(); keys.next()) {
+                if (entries.size() == limit.entriesMax() || bytes >= limit.bytesMax()) {
+                    return new Storage.Scan.Page(entries, false);
+                }
+                Key key = Objects.requireNonNull(RecordKey.read(IndexKey.recordKeyOf(keys.key())));
+                Storage.Lookup record = record(key);
+                bytes += valueBytes(record);
+                entries.add(new Storage.Entry(key, record));
+            }
+        }
+        return new Storage.Scan.Page(entries, true);
+    }
+
+    private static byte[] firstInIndex(Span span, @Nullable Key after) {
+        return after != null && Long.compareUnsigned(after.position(), span.first()) >= 0
+                ? Cursor.next(IndexKey.of(after))
+                : IndexKey.before(span.first());
+    }
+
+    static long valueBytes(Storage.Lookup record) {
+        return record instanceof Storage.Lookup.Found found
+                ? found.record().state().valueBytes()
+                : 0;
+    }
+
+    /** RocksDB has one code for all damage, and only its messages about blobs have that word. */
+    public static boolean isDamagedBlob(@Nullable Throwable failure) {
+        return failure instanceof RocksDBException e
+                ? e.getStatus() != null
+                        && e.getStatus().getCode() == Status.Code.Corruption
+                        && DAMAGED_BLOB.matcher(String.valueOf(e.getMessage())).find()
+                : failure != null && isDamagedBlob(failure.getCause());
     }
 
     /** One page of the records. It comes from the index, if that spares reading values that are not wanted. */
@@ -88,11 +138,8 @@ public final class RecordScans {
     /** Null if the index is damaged, or if most records must be read: a scan reads them faster than one by one. */
     private Storage.Scan.@Nullable Page metadata(
             Span span, Storage.Wanted wanted, @Nullable Key after, Storage.PageLimit limit) {
-        byte[] from = IndexKey.before(span.first());
+        byte[] from = firstInIndex(span, after);
         byte[] to = IndexKey.after(span.last());
-        if (after != null && Long.compareUnsigned(after.position(), span.first()) >= 0) {
-            from = Cursor.next(IndexKey.of(after));
-        }
         List<Storage.Entry> entries = new ArrayList<>();
         if (Arrays.compareUnsigned(from, to) >= 0) {
             return new Storage.Scan.Page(entries, true);
@@ -114,9 +161,7 @@ public final class RecordScans {
                         return null;
                     }
                     record = record(key);
-                    bytes += record instanceof Storage.Lookup.Found whole
-                            ? whole.record().state().valueBytes()
-                            : 0;
+                    bytes += valueBytes(record);
                 }
                 bytes += (long) encoded.length + entry.length;
                 entries.add(new Storage.Entry(key, record));
@@ -133,9 +178,16 @@ public final class RecordScans {
         return entry != null && IndexEntry.metadata(entry) instanceof Storage.Lookup.Found found ? found : record(key);
     }
 
-    private Storage.Lookup record(Key key) throws RocksDBException {
-        byte @Nullable [] value = database.get(handle(Family.RECORDS), RecordKey.of(key));
-        return value == null ? ABSENT : decoded(value);
+    public Storage.Lookup record(Key key) throws RocksDBException {
+        try {
+            byte @Nullable [] value = database.get(handle(Family.RECORDS), RecordKey.of(key));
+            return value == null ? ABSENT : decoded(value);
+        } catch (RocksDBException e) {
+            if (!isDamagedBlob(e)) {
+                throw e;
+            }
+            return new Storage.Lookup.Failed("read error: " + e.getMessage(), true);
+        }
     }
 
     /** The last key of a span; null if it has none. */

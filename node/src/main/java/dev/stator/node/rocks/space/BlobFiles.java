@@ -6,6 +6,7 @@ import dev.stator.node.port.Span;
 import dev.stator.node.rocks.database.RocksDatabase;
 import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.rocks.threads.Worker;
+import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,7 @@ public final class BlobFiles {
 
     private final RocksDatabase database;
     private final RocksOptions options;
+    private final BlobCheck check;
     private final Worker thread = new Worker("rocks-blobs", this::steerUntilClosed);
     private final AtomicLong drops = new AtomicLong();
     private long dropsSeen;
@@ -57,7 +59,8 @@ public final class BlobFiles {
     private volatile DiskUse disk = new DiskUse(0, Long.MAX_VALUE);
     private volatile boolean isClosing;
 
-    public BlobFiles(RocksDatabase database, RocksOptions options) {
+    public BlobFiles(RocksDatabase database, RocksOptions options, BlobCheck check) {
+        this.check = check;
         this.database = database;
         this.options = options;
         this.bytesPerTable = options.tableBytes();
@@ -98,13 +101,15 @@ public final class BlobFiles {
                 bytesPerTable = policy.bytesPerTable();
             }
             Urgency urgency = urgency(policy);
-            boolean isDue = urgency != Urgency.NOT_DUE && !yields(urgency, 0, 0);
+            boolean isDue = check.allowsCollection(policy.steps(), () -> isClosing)
+                    && urgency != Urgency.NOT_DUE
+                    && !yields(urgency, 0, 0);
             if (isDue) {
                 collect(policy, urgency);
             }
             hasFailed = false;
             return isDue;
-        } catch (RocksDBException e) {
+        } catch (RocksDBException | IOException e) {
             if (!hasFailed && !database.isEnding()) {
                 log.warn("the garbage in blob files cannot be collected yet: {}", e.getMessage());
             }
