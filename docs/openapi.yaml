@@ -38,7 +38,7 @@ paths:
         sorted names.
       parameters:
         - $ref: '#/components/parameters/Key'
-        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/VersionOfRead'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Timeout'
@@ -67,7 +67,7 @@ paths:
       summary: Get the headers of a value
       parameters:
         - $ref: '#/components/parameters/Key'
-        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/VersionOfRead'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Timeout'
@@ -116,7 +116,7 @@ paths:
       requestBody: {$ref: '#/components/requestBodies/Value'}
       responses:
         '200': {$ref: '#/components/responses/Value'}
-        '204': {$ref: '#/components/responses/Written'}
+        '204': {$ref: '#/components/responses/WrittenAtPath'}
         '300': {$ref: '#/components/responses/Siblings'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -163,7 +163,18 @@ paths:
         - $ref: '#/components/parameters/ReprDigest'
         - $ref: '#/components/parameters/Digest'
         - $ref: '#/components/parameters/ContentMd5'
-      requestBody: {$ref: '#/components/requestBodies/Patch'}
+      requestBody:
+        description: |
+          The body is a JSON merge patch (RFC 7396). The type `application/vnd.stator.fields+json` is for imports: its
+          object replaces earlier versions as a put does, and is stored as fields.
+        required: true
+        content:
+          application/merge-patch+json:
+            schema: {$ref: '#/components/schemas/MergePatch'}
+          application/json:
+            schema: {$ref: '#/components/schemas/MergePatch'}
+          application/vnd.stator.fields+json:
+            schema: {$ref: '#/components/schemas/Fields'}
       responses:
         '200': {$ref: '#/components/responses/Value'}
         '204': {$ref: '#/components/responses/Written'}
@@ -276,7 +287,7 @@ paths:
         - $ref: '#/components/parameters/Sums'
         - $ref: '#/components/parameters/ValuesSince'
         - $ref: '#/components/parameters/KeyInsteadOfList'
-        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/VersionOfRead'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Timeout'
@@ -313,7 +324,7 @@ paths:
         - $ref: '#/components/parameters/Sums'
         - $ref: '#/components/parameters/ValuesSince'
         - $ref: '#/components/parameters/KeyInsteadOfList'
-        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/VersionOfRead'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Timeout'
@@ -400,7 +411,18 @@ paths:
         - $ref: '#/components/parameters/ReprDigest'
         - $ref: '#/components/parameters/Digest'
         - $ref: '#/components/parameters/ContentMd5'
-      requestBody: {$ref: '#/components/requestBodies/Patch'}
+      requestBody:
+        description: |
+          The body is a JSON merge patch (RFC 7396). The type `application/vnd.stator.fields+json` is for imports: its
+          object replaces earlier versions as a put does, and is stored as fields.
+        required: true
+        content:
+          application/merge-patch+json:
+            schema: {$ref: '#/components/schemas/MergePatch'}
+          application/json:
+            schema: {$ref: '#/components/schemas/MergePatch'}
+          application/vnd.stator.fields+json:
+            schema: {$ref: '#/components/schemas/Fields'}
       responses:
         '200': {$ref: '#/components/responses/Value'}
         '204': {$ref: '#/components/responses/Written'}
@@ -747,7 +769,7 @@ components:
       in: query
       description: The response is the value of this key, and not a list. A `+` is a space, and a plus is `%2B`.
       schema: {type: string, minLength: 1, maxLength: 1024}
-    Version:
+    VersionOfRead:
       name: version
       in: query
       description: The response is this version of the key, or `404` once it is replaced.
@@ -928,18 +950,6 @@ components:
         application/octet-stream:
           schema: {type: string, format: binary}
         '*/*': {}
-    Patch:
-      description: |
-        The body is a JSON merge patch (RFC 7396). The type `application/vnd.stator.fields+json` is for imports: its
-        object replaces earlier versions as a put does, and is stored as fields.
-      required: true
-      content:
-        application/merge-patch+json:
-          schema: {$ref: '#/components/schemas/MergePatch'}
-        application/json:
-          schema: {$ref: '#/components/schemas/MergePatch'}
-        application/vnd.stator.fields+json:
-          schema: {$ref: '#/components/schemas/Fields'}
     Batch:
       required: true
       content:
@@ -1113,6 +1123,26 @@ components:
         Cache-Control: {$ref: '#/components/headers/CacheControl'}
         Stator-Time: {$ref: '#/components/headers/StatorTime'}
         Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+    WrittenAtPath:
+      description: The value is written.
+      headers:
+        ETag: {$ref: '#/components/headers/ETagOfWrite'}
+        Stator-Context: {$ref: '#/components/headers/StatorContext'}
+        Stator-Siblings: {$ref: '#/components/headers/StatorSiblings'}
+        Stator-Write: {$ref: '#/components/headers/StatorWrite'}
+        Stator-Expires: {$ref: '#/components/headers/StatorExpires'}
+        Cache-Control: {$ref: '#/components/headers/CacheControl'}
+        Stator-Time: {$ref: '#/components/headers/StatorTime'}
+        Stator-Ignored: {$ref: '#/components/headers/StatorIgnored'}
+      links:
+        get: {operationId: getValue, parameters: {key: $request.path.key}}
+        touch: {operationId: touchValue, parameters: {key: $request.path.key}}
+        replace:
+          operationId: putValue
+          parameters: {key: $request.path.key, Stator-Context: $response.header.Stator-Context}
+        delete:
+          operationId: deleteValue
+          parameters: {key: $request.path.key, Stator-Context: $response.header.Stator-Context}
     Renewed:
       description: |
         The key is renewed. `Stator-Expires` is the expiry that it now has, or the earliest of its siblings, and is
@@ -1666,6 +1696,7 @@ components:
         siblings: {type: integer, description: The key has this many versions.}
         write: {type: string, description: 'These owners and hints hold the write, as in `Stator-Write`.'}
         expires: {type: string, format: date-time, description: What the write has set or renewed expires then.}
+        ignored: {type: string, description: 'This field of the operation had no effect.'}
         versions:
           type: array
           description: A get has one version with the status 200, and several with 300.

@@ -61,7 +61,7 @@ final class UnusedInput {
         return switch (name) {
             case "stator-timeout", "stator-deadline" -> false;
             case "stator-context", "stator-write-id", "stator-retry" -> Incoming.isRead(method);
-            case "stator-ttl" -> !takesBody(method);
+            case "stator-ttl" -> !takesBody(method) || RequestOptions.prefersExpires(head.headers());
             case "stator-ttl-scope" ->
                 !method.equals(HttpMethod.PATCH) && onlyOnReads(method, "Stator-Ttl-Scope is only for a patch");
             case "content-md5" -> !takesBody(method);

@@ -3,6 +3,7 @@ package dev.stator.node.tls;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -199,7 +200,8 @@ public final class TlsContexts {
                         credentials -> credentials.notAfter().isBefore(nodes.notAfter()))
                 .orElse(nodes);
         return new Contexts(
-                users.map(credentials -> contextOf(httpFiles.orElseThrow(), server(credentials), CLIENT_PROTOCOLS)),
+                users.map(credentials ->
+                        contextOf(httpFiles.orElseThrow(), serverOfClients(credentials), CLIENT_PROTOCOLS)),
                 contextOf(
                         internodeFiles,
                         server(nodes).trustManager(nodes.authorities()).clientAuth(ClientAuth.REQUIRE),
@@ -212,6 +214,12 @@ public final class TlsContexts {
 
     private static SslContextBuilder server(Credentials credentials) {
         return SslContextBuilder.forServer(credentials.key(), credentials.chain());
+    }
+
+    /** Mozilla's intermediate profile has these groups, and not Netty's secp521r1. The JDK's provider ignores them. */
+    private static SslContextBuilder serverOfClients(Credentials credentials) {
+        String[] groups = {"X25519MLKEM768", "x25519", "secp256r1", "secp384r1"};
+        return server(credentials).option(OpenSslContextOption.GROUPS, groups);
     }
 
     private static SslContextBuilder client(Credentials credentials) {

@@ -88,6 +88,17 @@ class BatchTest extends BothVersions {
         assertThat(results(batch())).isEmpty();
     }
 
+    @Test
+    void fieldWithoutAnEffectIsNamed() throws Exception {
+        String both = "'op':'put','value':'','ttl':'1h','expires':'" + (System.currentTimeMillis() + 60_000) + "'";
+
+        JsonNode results = results(batch(
+                PUT, "{'key':'a'," + both + "}", "{'key':'b'," + both + ",'writeId':'import-" + "0".repeat(32) + "'}"));
+
+        assertThat(results.valueStream().map(result -> result.path("ignored").asText()))
+                .containsExactly("", "expires", "ttl");
+    }
+
     static Stream<ReadOutcome> reads() {
         return Stream.of(
                 new ReadOutcome.Answer(KeyState.EMPTY),

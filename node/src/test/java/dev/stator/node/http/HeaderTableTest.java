@@ -144,7 +144,9 @@ class HeaderTableTest extends BothVersions {
 
     private void importWith(long end, String ttl) throws Exception {
         String id = "import-" + "0".repeat(32);
-        sendWith("PUT", "Stator-Write-Id", id, "Stator-Expires", Long.toString(end), "Stator-Ttl", ttl);
+        HttpResponse<String> answer =
+                sendWith("PUT", "Stator-Write-Id", id, "Stator-Expires", Long.toString(end), "Stator-Ttl", ttl);
+        assertThat(header(answer, "stator-ignored")).isEqualTo("stator-ttl");
     }
 
     @Test

@@ -105,7 +105,7 @@ final class RawHttp2 implements AutoCloseable {
         send(HEADERS, flags, stream, block.toByteArray());
     }
 
-    private void send(int type, int flags, int stream, byte[] payload) throws IOException {
+    void send(int type, int flags, int stream, byte[] payload) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(9);
         head.put((byte) (payload.length >> 16)).putShort((short) payload.length);
         head.put((byte) type).put((byte) flags).putInt(stream);

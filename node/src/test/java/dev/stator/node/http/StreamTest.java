@@ -91,9 +91,34 @@ class StreamTest {
         EmbeddedChannel channel = new EmbeddedChannel(new Http2Ending(new PrometheusTelemetry(registry)));
 
         channel.pipeline().fireExceptionCaught(new Http2Exception(Http2Error.ENHANCE_YOUR_CALM, "too many"));
+        channel.runPendingTasks();
 
         assertThat(registry.getSampleValue("stator_http2_flood_total")).isEqualTo(1);
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void connectionErrorIsNamedInTheGoAway() throws Exception {
+        try (RawHttp2 client = servers.connectHttp2()) {
+            client.send(RawHttp2.PING, 0, 0, new byte[3]);
+
+            assertThat(ByteBuffer.wrap(client.readControl(RawHttp2.GOAWAY).payload())
+                            .getInt(4))
+                    .isEqualTo(Http2Error.FRAME_SIZE_ERROR.code());
+        }
+    }
+
+    @Test
+    void streamErrorIsNamedInTheReset() throws Exception {
+        try (RawHttp2 client = servers.connectHttp2()) {
+            client.sendHead("PUT", "/v1/keys/a", "content-length", "1");
+            client.send(RawHttp2.DATA, 0, 1, new byte[2]);
+
+            RawHttp2.Frame reset = client.read();
+
+            assertThat(reset.type()).isEqualTo(RawHttp2.RST_STREAM);
+            assertThat(ByteBuffer.wrap(reset.payload()).getInt()).isEqualTo(Http2Error.PROTOCOL_ERROR.code());
+        }
     }
 
     /** If the reset comes first, curl reports "Empty reply from server". */

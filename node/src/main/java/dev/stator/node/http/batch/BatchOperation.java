@@ -20,8 +20,15 @@ import java.util.Optional;
  *
  * @param index its place in the batch, from 0
  * @param write empty for a get
+ * @param ignored the field that has no effect, since another one takes precedence
  */
-record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWrite> write, boolean isRetry) {
+record BatchOperation(
+        int index,
+        Key key,
+        HttpHeaders headers,
+        Optional<ClientWrite> write,
+        boolean isRetry,
+        Optional<BatchField> ignored) {
 
     /** @throws Refused with a detail that begins with the name of a field */
     static BatchOperation of(int index, Map<BatchField, String> fields, KeyResource keys) throws Refused {
@@ -46,7 +53,14 @@ record BatchOperation(int index, Key key, HttpHeaders headers, Optional<ClientWr
             write = Optional.of(
                     op.equals("put") ? keys.putOf(key, headers, value(fields)) : keys.deleteOf(key, headers));
         }
-        return new BatchOperation(index, key, headers, write, RequestOptions.isRetry(headers));
+        return new BatchOperation(
+                index, key, headers, write, RequestOptions.isRetry(headers), ignored(fields, headers));
+    }
+
+    private static Optional<BatchField> ignored(Map<BatchField, String> fields, HttpHeaders headers) throws Refused {
+        return fields.containsKey(BatchField.TTL) && fields.containsKey(BatchField.EXPIRES)
+                ? Optional.of(RequestOptions.prefersTtl(headers) ? BatchField.EXPIRES : BatchField.TTL)
+                : Optional.empty();
     }
 
     private static ClientWrite patch(Key key, HttpHeaders headers, byte[] body, KeyResource keys) throws Refused {

@@ -150,7 +150,7 @@ public final class BatchRun {
             return;
         }
         ClientWrite write = operation.write().get();
-        Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, resultOf(answer)));
+        Consumer<Answer> written = answer -> onLoop(() -> ended(ofKey, answer, resultOf(answer, operation.ignored())));
         boolean isWholeObject = write.operation() instanceof Operation.WholeObject;
         if (write.bytes().length > context.maxValueBytes() && !isWholeObject) {
             written.accept(Problem.of(
@@ -261,10 +261,15 @@ public final class BatchRun {
         return json.raw('}');
     }
 
+    private static JsonText resultOf(Answer answer) {
+        return resultOf(answer, Optional.empty());
+    }
+
     /** The result of a write, or of an operation that was not run. */
     @SuppressWarnings("JavaUtilDate") // Netty's parser returns one
-    private static JsonText resultOf(Answer answer) {
+    private static JsonText resultOf(Answer answer, Optional<BatchField> ignored) {
         JsonText json = beginResult(answer);
+        ignored.ifPresent(name -> field(json, "ignored", name.toString()));
         answer.header(Headers.EXPIRES)
                 .map(date -> DateFormatter.parseHttpDate(date).toInstant().toString())
                 .ifPresent(time -> field(json, "expires", time));

@@ -23,6 +23,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -374,6 +375,10 @@ public final class ExchangeHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        Http2Exception http2 = Http2CodecUtil.getEmbeddedHttp2Exception(cause);
+        if (http2 != null) { // a close alone would reset the stream with CANCEL
+            context.writeAndFlush(new DefaultHttp2ResetFrame(http2.error()));
+        }
         if (isCausedByClient(cause) || !context.channel().isActive()) {
             context.close();
         } else {

@@ -85,6 +85,6 @@ public final class Http2Ending extends ChannelInboundHandlerAdapter {
                     context.channel().remoteAddress(),
                     cause);
         }
-        context.close();
+        context.executor().execute(context::close); // Netty first sends the GOAWAY with the code of an HTTP/2 error
     }
 }

@@ -117,6 +117,11 @@ public final class RequestOptions {
         return headers.contains(Headers.TTL) && !isImport(headers);
     }
 
+    /** Returns whether an import's {@code Stator-Expires} takes precedence over its {@code Stator-Ttl}. */
+    public static boolean prefersExpires(HttpHeaders headers) throws Refused {
+        return headers.contains(Headers.EXPIRES) && isImport(headers);
+    }
+
     private static boolean isImport(HttpHeaders headers) throws Refused {
         return writeId(headers).filter(ImportMarks::isWriteId).isPresent();
     }
