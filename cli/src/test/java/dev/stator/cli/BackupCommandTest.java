@@ -71,6 +71,23 @@ class BackupCommandTest {
     }
 
     @Test
+    void backupAndExportWarnOfAKeyWhoseImportHasNotEnded() {
+        scene.keys.with("a;stator-import=incomplete", "whole").withMarkOfImport("half");
+
+        assertThat(scene.backup().err()).contains("may lack writes", "the key half has not ended");
+        assertThat(Called.with(scene.store.called("export")).err()).contains("the key half has not ended");
+    }
+
+    @Test
+    void listOfABackupsOwnFolderSaysWhatItIs() {
+        scene.backup("--name", "one");
+
+        Called.with("backup", "--list", "--to", scene.place.resolve("one").toString())
+                .isError(1)
+                .says("is the folder of one backup");
+    }
+
+    @Test
     void emptyStoreHasACompleteBackup() {
         scene.emptyStore();
 

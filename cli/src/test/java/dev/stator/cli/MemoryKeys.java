@@ -128,6 +128,12 @@ final class MemoryKeys implements HttpHandler {
         return this;
     }
 
+    /** Adds the version with which an import begins to write the siblings of a key. */
+    synchronized void withMarkOfImport(String key) {
+        keys.computeIfAbsent(key, unused -> new ArrayList<>())
+                .add(new Version(++writes, "text/plain;stator-import=incomplete", new byte[1], now, ""));
+    }
+
     /** Sets the wall clock of the store. */
     synchronized void at(Instant time) {
         now = time;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * caller works on the present one. The client has checked that a page is whole and comes from a node.
  */
 public final class KeyPages {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
     private static final byte[] CURSOR_START = "{\"after\"".getBytes(StandardCharsets.UTF_8);
 
     /** After a longer page, which has a large key, the next one is not fetched ahead. */
@@ -46,6 +46,7 @@ public final class KeyPages {
     private boolean isEnd;
     private boolean mustBeComplete;
     private Optional<String> incomplete = Optional.empty();
+    private Optional<String> unfinishedImport = Optional.empty();
     private Optional<CompletableFuture<StatorClient.Fetched>> ahead;
 
     /** @param prefix of the wanted keys; empty for all */
@@ -135,6 +136,11 @@ public final class KeyPages {
         return incomplete;
     }
 
+    /** Names the first key among the pages that were taken whose import has begun and not ended. */
+    public Optional<String> unfinishedImport() {
+        return unfinishedImport;
+    }
+
     /** Returns whether the last page has been taken. */
     public boolean isEnd() {
         return isEnd;
@@ -168,6 +174,7 @@ public final class KeyPages {
         }
         incomplete = incomplete.or(() -> gap);
         byte[] body = answer.body();
+        unfinishedImport = unfinishedImport.isPresent() ? unfinishedImport : UnfinishedImports.firstIn(body);
         int lines = 0;
         int last = 0;
         for (int i = 0; i < body.length - 1; i++) {

@@ -27,7 +27,7 @@ record Version(
     private static final String JSON = "application/json";
 
     /** Nodes know this parameter too: docs/IMPORT.md. */
-    private static final String INCOMPLETE = ";stator-import=incomplete";
+    static final String INCOMPLETE = ";stator-import=incomplete";
 
     /** A longer content type may have no room for the parameter. */
     private static final int MARKED_TYPE_CHARS_MAX = 900;

@@ -60,6 +60,19 @@ final class NodeJvm {
         environment.putIfAbsent("MALLOC_ARENA_MAX", "4");
     }
 
+    /**
+     * RocksDB parses the fractions among its options in the locale of the process, so a decimal comma would make them
+     * 0 (facebook/rocksdb#13841). {@code LC_ALL} would override the setting, so it becomes {@code LANG}.
+     */
+    static void useDecimalPoint(Map<String, String> environment) {
+        String all = environment.remove("LC_ALL");
+        if (all != null && !all.isEmpty()) {
+            environment.keySet().removeIf(name -> name.startsWith("LC_"));
+            environment.put("LANG", all);
+        }
+        environment.put("LC_NUMERIC", "C");
+    }
+
     /** Memory grows with maxValueBytes: a node must hold several of its largest values at a time. */
     static List<String> memory(int maxValueBytes) {
         int more = NodeJavaOptions.mebibytesMore(maxValueBytes);

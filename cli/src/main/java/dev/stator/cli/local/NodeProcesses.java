@@ -76,7 +76,7 @@ final class NodeProcesses {
         this.names = new LinkedHashSet<>(names(store));
         this.names.addAll(leaving);
         this.shards = Math.max(1, options.cores() / names.size());
-        this.supervisor = new Supervisor(List.copyOf(names), this::launch, this::record, progress);
+        this.supervisor = new Supervisor(List.copyOf(names), new Launcher(), this::record, progress);
     }
 
     static List<String> names(KeyValueStore store) {
@@ -264,6 +264,22 @@ final class NodeProcesses {
         return "; its log " + log + " ends with: " + lastLine(log);
     }
 
+    private final class Launcher implements Supervisor.NodeLauncher {
+        @Override
+        public ProcessHandle start(String node) throws Failure {
+            return launch(node);
+        }
+
+        @Override
+        public void exited(String node, int times) {
+            try {
+                LastExit.write(directory, node, times, lastLine(directory.nodeLog(node)));
+            } catch (Failure e) {
+                progress.accept("cannot record why " + node + " has exited: " + e.getMessage());
+            }
+        }
+    }
+
     private ProcessHandle launch(String node) throws Failure {
         Path log = directory.nodeLog(node);
         List<String> command = NodeJvm.command(
@@ -285,6 +301,7 @@ final class NodeProcesses {
             }
             ProcessBuilder builder = new ProcessBuilder(command);
             NodeJvm.limitMallocArenas(builder.environment());
+            NodeJvm.useDecimalPoint(builder.environment());
             ProcessHandle process = builder.directory(program.directory().toFile())
                     .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectErrorStream(true)
@@ -321,15 +338,18 @@ final class NodeProcesses {
         }
     }
 
-    /** Reads the last line of a log: a node that cannot start logs the reason before it ends. */
+    /** Reads the last line of a log that is no frame of a stack trace: a node logs the reason before it ends. */
     static String lastLine(Path log) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             long start = Math.max(0, file.length() - LOG_TAIL_BYTES_MAX);
             byte[] bytes = new byte[(int) (file.length() - start)];
             file.seek(start);
             file.readFully(bytes);
-            List<String> lines =
-                    new String(bytes, StandardCharsets.UTF_8).strip().lines().toList();
+            List<String> lines = new String(bytes, StandardCharsets.UTF_8)
+                    .strip()
+                    .lines()
+                    .filter(line -> !line.startsWith("\t"))
+                    .toList();
             return lines.isEmpty() ? "nothing" : lines.get(lines.size() - 1).strip();
         } catch (IOException e) {
             return "nothing (" + e.getMessage() + ")";

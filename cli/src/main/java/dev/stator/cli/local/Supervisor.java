@@ -158,6 +158,7 @@ final class Supervisor {
             return;
         }
         node.deaths++;
+        launcher.exited(name, node.deaths);
         Duration lived = Duration.ofNanos(System.nanoTime() - node.startedNanos);
         node.earlyDeaths = earlyDeaths(node.earlyDeaths, lived);
         restartAfter(restartPause(node.earlyDeaths), name, node);
@@ -201,6 +202,9 @@ final class Supervisor {
     /** Starts the process of a node. The directory and configuration of the node are ready. */
     interface NodeLauncher {
         ProcessHandle start(String node) throws Failure;
+
+        /** The process has ended by itself, for this many times since the node was started. */
+        default void exited(String node, int times) {}
     }
 
     /** Counts the early ends in a row. Each doubles the pause, so that a node that cannot start uses little CPU. */

@@ -47,6 +47,15 @@ class NodeJvmTest {
         assertThat(own).containsEntry("MALLOC_ARENA_MAX", "16");
     }
 
+    @Test
+    void nodeHasADecimalPointAndKeepsTheUsersCharacterSet() {
+        Map<String, String> environment = new HashMap<>(Map.of("LC_ALL", "de_DE.UTF-8", "LC_CTYPE", "C", "LANG", "C"));
+
+        NodeJvm.useDecimalPoint(environment);
+
+        assertThat(environment).isEqualTo(Map.of("LANG", "de_DE.UTF-8", "LC_NUMERIC", "C"));
+    }
+
     private static List<String> command(int nodes, String... userOptions) {
         ProgramCopy program = new ProgramCopy(Path.of("lib"), List.of());
         return NodeJvm.command(Path.of("java"), program, 1, nodes, List.of(userOptions), Path.of("node.properties"));

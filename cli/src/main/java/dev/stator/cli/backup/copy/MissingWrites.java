@@ -15,6 +15,7 @@ final class MissingWrites {
     private final BackupFolder folder;
     private boolean hasUnreachableNodes;
     private boolean hasIncompletePage;
+    private boolean hasUnfinishedImport;
 
     MissingWrites(Source source, BackupFolder folder) {
         this.source = source;
@@ -34,6 +35,13 @@ final class MissingWrites {
         if (!hasIncompletePage) {
             record(reason);
             hasIncompletePage = true;
+        }
+    }
+
+    synchronized void importIsUnfinished(String reason) throws IOException {
+        if (!hasUnfinishedImport) {
+            record(reason);
+            hasUnfinishedImport = true;
         }
     }
 

@@ -98,6 +98,9 @@ final class RangeCopy {
         if (page.incomplete().isPresent()) {
             missingWrites.pageIsIncomplete(page.incomplete().get());
         }
+        if (pages.unfinishedImport().isPresent()) {
+            missingWrites.importIsUnfinished(pages.unfinishedImport().get());
+        }
         return page;
     }
 

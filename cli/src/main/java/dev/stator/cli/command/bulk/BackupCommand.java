@@ -127,11 +127,7 @@ public final class BackupCommand extends Subcommand {
         try (Destination destination =
                 lists || !deleted.isEmpty() ? destination(place) : encryption.destinationToWrite(place)) {
             if (lists) {
-                printList(
-                        new Catalog(destination, InstantSource.system(), messages).all(),
-                        destination.shown(""),
-                        json,
-                        terminal());
+                printList(backupsIn(destination, messages), destination.shown(""), json, terminal());
                 return 0;
             } else if (!deleted.isEmpty()) {
                 Set<String> names = new LinkedHashSet<>();
@@ -198,6 +194,16 @@ public final class BackupCommand extends Subcommand {
         } catch (IllegalArgumentException e) {
             throw UsageException.because(e);
         }
+    }
+
+    private static List<Summary> backupsIn(Destination place, JobMessages messages) throws IOException {
+        Catalog catalog = new Catalog(place, InstantSource.system(), messages);
+        List<Summary> all = catalog.all();
+        if (all.isEmpty() && catalog.top().isPresent()) {
+            throw new IOException(
+                    place.shown("") + " is the folder of one backup: give the place that holds it as --to");
+        }
+        return all;
     }
 
     /** Prints the backups of a place, as a table or as JSON Lines. */

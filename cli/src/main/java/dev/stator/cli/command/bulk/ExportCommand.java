@@ -69,6 +69,7 @@ public final class ExportCommand extends Subcommand {
                 terminal().endProgress();
                 terminal().out().println(CountText.of(count, "key") + " in " + target.get());
             }
+            pages.unfinishedImport().ifPresent(terminal()::warn);
             return 0;
         }
     }

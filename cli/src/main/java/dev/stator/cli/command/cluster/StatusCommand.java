@@ -8,6 +8,7 @@ import dev.stator.cli.local.ChangeState;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.local.LastExit;
 import dev.stator.cli.local.LocalCommands;
 import dev.stator.operator.plan.status.FullReplication;
 import dev.stator.ring.change.TransferRate;
@@ -102,6 +103,8 @@ public final class StatusCommand extends Subcommand {
                                 : "Replicas may differ: " + copies.message() + ".");
         status.links().forEach(link -> terminal().out().println(sentence(link)));
         for (Map<String, Object> node : nodes) {
+            LastExit.recent(data.directory(), String.valueOf(node.get("name")))
+                    .ifPresent(exit -> terminal().out().println("\n" + exit));
             if (node.get("inDoubt") != null) {
                 terminal().out().println();
                 terminal()
