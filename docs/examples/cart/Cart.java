@@ -7,11 +7,12 @@ import java.nio.file.*;
 import java.time.Duration;
 import java.util.*;
 
-/** Changes a shopping cart and prints it: java Cart.java KEY [add|remove ITEM]. See docs/APPLICATIONS.md. */
+/** Changes a shopping cart and prints it: java Cart.java KEY [add|remove ITEM | clear]. See APPLICATIONS.md. */
 public class Cart {
     public static void main(String[] words) throws Exception {
-        if (words.length != 1 && (words.length != 3 || !words[1].matches("add|remove"))) {
-            throw new IllegalArgumentException("usage: Cart.java KEY [add|remove ITEM]");
+        boolean clears = words.length == 2 && words[1].equals("clear");
+        if (words.length != 1 && !clears && (words.length != 3 || !words[1].matches("add|remove"))) {
+            throw new IllegalArgumentException("usage: Cart.java KEY [add|remove ITEM | clear]");
         }
         Key key = Key.of(words[0]);
         Address node = Address.parse(System.getenv("STORE_URL"));
@@ -25,6 +26,8 @@ public class Cart {
                 if (!(result instanceof WriteResult.Written)) {
                     throw new IllegalStateException("the patch is not confirmed: " + result);
                 }
+            } else if (clears && !(client.blocking().delete(key) instanceof WriteResult.Written)) {
+                throw new IllegalStateException("the delete is not confirmed");
             }
             ReadResult cart = client.blocking().get(key);
             if (cart instanceof ReadResult.Failed || cart instanceof ReadResult.Siblings) {

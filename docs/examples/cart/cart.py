@@ -1,29 +1,49 @@
-"""Changes a shopping cart and prints it: python3 cart.py KEY [add|remove ITEM]. See docs/APPLICATIONS.md."""
-import os, sys, uuid
+"""Changes a shopping cart and prints it: python3 cart.py KEY [add|remove ITEM | clear]. See docs/APPLICATIONS.md."""
+import os, sys, time, uuid
 
 import requests
-from requests.adapters import HTTPAdapter, Retry
 
-store = requests.Session()  # It retries with the same headers and the same body.
-retry = Retry(4, allowed_methods=None, status_forcelist=(429, 502, 503, 504), backoff_factor=0.5)
-store.mount("https://", HTTPAdapter(max_retries=retry))
+store = requests.Session()  # It reads the CA's file for each new connection.
 
 
-def send(method, key, results, **request):
-    answer = store.request(method, os.environ["STORE_URL"] + "/v1/keys", params={"key": key}, timeout=10,
-                           verify=os.environ["STORE_CA"], allow_redirects=False, **request)
-    if answer.status_code not in results or "Stator-Context" not in answer.headers:  # A gateway's own page has none.
-        sys.exit(f"{method} {key} is not confirmed: {answer.status_code} {answer.text}")
-    return answer
+def send(method, key, results, headers={}, body=None):
+    """Sends the same request again and again for up to 20 s. Only the deadline changes."""
+    end = time.monotonic() + 20
+    while True:
+        pause = 1
+        deadline = {"Stator-Deadline": str(int(time.time()) + 6)}  # The store drops an attempt that arrives later.
+        try:
+            answer = store.request(method, os.environ["STORE_URL"].rstrip("/") + "/v1/keys", params={"key": key},
+                                   headers=headers | deadline, json=body, verify=os.environ["STORE_CA"], timeout=6,
+                                   allow_redirects=False)
+            if answer.status_code in results and "Stator-Context" in answer.headers:  # A gateway's own page has none.
+                return answer
+            problem = f"{answer.status_code} {answer.text}"
+            if answer.status_code not in (429, 500, 502, 503, 504):
+                break
+            if answer.headers.get("Retry-After", "").isdecimal():
+                pause = int(answer.headers["Retry-After"])
+        except requests.RequestException as error:
+            problem = error
+        if time.monotonic() + pause > end:
+            break
+        time.sleep(pause)
+    sys.exit(f"{method} {key} is not confirmed: {problem}")
 
 
-if len(sys.argv) != 2 and (len(sys.argv) != 4 or sys.argv[2] not in ("add", "remove")):
-    sys.exit("usage: cart.py KEY [add|remove ITEM]")
-key, *change = sys.argv[1:]
-if change:
-    verb, item = change
-    headers = {"Content-Type": "application/merge-patch+json", "Stator-Write-Id": str(uuid.uuid4()),
-               "Stator-Ttl": "30d", "Stator-Ttl-Scope": "object"}  # The TTL renews all items.
-    send("PATCH", key, [204], headers=headers, json={item: 1 if verb == "add" else None})
-cart = send("GET", key, [200, 404])
-print(cart.text if cart.ok else "{}")
+def write(method, key, headers={}, body=None):
+    """The write ID makes all attempts one write. With Stator-Retry, a late attempt deletes no later value."""
+    send(method, key, [204], headers | {"Stator-Write-Id": str(uuid.uuid4()), "Stator-Retry": "true"}, body)
+
+
+if __name__ == "__main__":
+    key, *change = sys.argv[1:] or [""]
+    if len(change) == 2 and change[0] in ("add", "remove"):
+        renewing = {"Stator-Ttl": "30d", "Stator-Ttl-Scope": "object"}  # The TTL renews all items.
+        write("PATCH", key, renewing, {change[1]: 1 if change[0] == "add" else None})
+    elif change == ["clear"]:
+        write("DELETE", key)
+    elif change or not key:
+        sys.exit("usage: cart.py KEY [add|remove ITEM | clear]")
+    cart = send("GET", key, [200, 404])
+    print(cart.text if cart.ok else "{}")

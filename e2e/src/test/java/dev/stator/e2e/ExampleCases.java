@@ -13,6 +13,7 @@ import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import dev.stator.ring.text.Times;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ abstract class ExampleCases {
             "java -XX:TieredStopAtLevel=1 -cp 'cli/target/lib/*' docs/examples/cart/Cart.java";
     private static final String PYTHON = "python3 docs/examples/cart/cart.py";
     private static final String GO = "go run docs/examples/cart/cart.go";
-    private static final String NODE = "NODE_EXTRA_CA_CERTS=$STORE_CA node docs/examples/cart/cart.mjs";
+    private static final String NODE = "node docs/examples/cart/cart.mjs";
     private static final String BY_HAND = "python3 docs/examples/cart/merge_by_hand.py";
     private static final String UP = "./stator up --detach\n";
 
@@ -95,6 +96,33 @@ abstract class ExampleCases {
         ReadResult.Found cart = (ReadResult.Found) client.get(Key.of(key)).join();
         assertThat(cart.expires().flatMap(Times::parse).orElseThrow())
                 .isAfter(Instant.now().plus(Duration.ofDays(29)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PYTHON, GO, NODE})
+    void exampleDeletesThoughTheServerHasANewCaAndHangsAndFails(String example)
+            throws IOException, GeneralSecurityException {
+        String key = "carts/cleared" + example.hashCode();
+        patch(key, "{\"milk\":2}");
+        Path ca = shell.directory().resolve("changing-ca.crt");
+        shell.bash("openssl req -x509 -newkey ed25519 -nodes -subj /CN=old -keyout /dev/null -out '" + ca + "'", 60)
+                .orFail();
+        FailingAttempts attempts = new FailingAttempts(ca, cluster.ca());
+
+        try (LossyProxy proxy = new LossyProxy(cluster, shell.directory(), attempts)) {
+            Shell.Result result = run(proxy.url(), "STORE_CA='" + ca + "' " + example + " " + key + " clear");
+
+            assertThat(result.orFail().out()).isEqualTo("{}\n");
+        }
+        attempts.assertOneWriteWithDeadlinesAndPauses();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {JAVA, PYTHON, GO, NODE})
+    void exampleClearsAMissingCart(String example) {
+        Shell.Result result = run(cluster.node(0).url(), example + " carts/never" + example.hashCode() + " clear");
+
+        assertThat(result.orFail().out()).isEqualTo("{}\n");
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,14 +45,28 @@ final class LossyProxy implements AutoCloseable {
         }
     }
 
+    /** Further faults of the proxy. */
+    interface Faults {
+        default void connected() {}
+
+        /** Returns whether the request ends here, with or without an answer. */
+        boolean intercept(HttpExchange exchange) throws IOException;
+    }
+
+    private final Faults faults;
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
     private final String node;
     private final HttpClient client;
     private final HttpsServer server;
 
-    /** The proxy presents the certificate of the nodes, so clients trust it by the store's authority. */
     LossyProxy(Cluster cluster, Path directory) throws IOException, GeneralSecurityException {
+        this(cluster, directory, exchange -> false);
+    }
+
+    /** The proxy presents the certificate of the nodes, so clients trust it by the store's authority. */
+    LossyProxy(Cluster cluster, Path directory, Faults faults) throws IOException, GeneralSecurityException {
+        this.faults = faults;
         SSLContext tls = tls(cluster, directory.resolve("proxy.p12"));
         node = cluster.node(0).url();
         client = HttpClient.newBuilder()
@@ -59,7 +74,13 @@ final class LossyProxy implements AutoCloseable {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build();
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                faults.connected();
+                super.configure(parameters);
+            }
+        });
         server.createContext("/v1/keys", this::pass);
         server.start();
     }
@@ -109,6 +130,9 @@ final class LossyProxy implements AutoCloseable {
 
     private void pass(HttpExchange exchange) throws IOException {
         connections.add(exchange.getRemoteAddress());
+        if (faults.intercept(exchange)) {
+            return;
+        }
         String method = exchange.getRequestMethod();
         byte[] body = exchange.getRequestBody().readAllBytes();
         HttpResponse<byte[]> answer = ask(exchange, body);
