@@ -8,7 +8,7 @@ import java.util.List;
 final class HandoffMutants {
     static final List<Mutant> ALL = List.of(
             breaking("§5: deleted if it is unchanged", "hint deleted without compare")
-                    .foundBy(109)
+                    .foundBy(111)
                     .in(
                             "handoff/HintBook",
                             "(!isNone(record) && saysTheSame(record.state(), delivered)) {",

@@ -26,7 +26,7 @@ final class ListMutants {
                     .among(LISTS)
                     .in("listing/LeafAgreement", "differing.set(leaf);", ""),
             breaking("§5: at least R owners have sent leaves", "list since a time ignores silent owners")
-                    .foundBy(1844)
+                    .foundBy(2251)
                     .among(LISTS)
                     .in("listing/LeafComparison", "sums.size() == owners.size()", "!sums.isEmpty()"));
 

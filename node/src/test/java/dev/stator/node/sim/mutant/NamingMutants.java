@@ -22,7 +22,7 @@ final class NamingMutants {
                             "new Actor(incarnation, ++seq)",
                             "new Actor(incarnation, " + "randomness.bits())"),
             breaking("rule 2: a localActor is valid for its own life only", "actor of an earlier life continued")
-                    .foundBy(4)
+                    .foundBy(5)
                     .in("record/DotVersioning", NEXT, "own != null ? own : new Actor(incarnation, ++seq)"),
             breaking("rule 2: never adopt an entry from a received clock", "actor continued from a received clock")
                     .foundBy(1)

@@ -19,7 +19,7 @@ final class PurgeMutants {
                     .in("antientropy/Tombstones", "same.removeIf(key -> objections.contains(key.key()));", "")
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: every member has drained", "purge by owners only")
-                    .foundBy(65)
+                    .foundBy(67)
                     .in("antientropy/PurgeDecision", "return drained >= sweepNeeded(agreed);", "return true;"),
             breaking("rule 14: all owners agree", "purge though an owner objects")
                     .foundBy(993)
@@ -29,7 +29,7 @@ final class PurgeMutants {
                     .among("PURGE_RACES")
                     .in("antientropy/OtherOwners", SILENT, "isPlacementStill()"),
             breaking("rule 14: all owners hold the same tombstones", "purge of what has changed meanwhile")
-                    .foundBy(65)
+                    .foundBy(195)
                     .among("PURGE_RACES")
                     .in(
                             "antientropy/Tombstones",

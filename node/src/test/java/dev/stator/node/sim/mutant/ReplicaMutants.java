@@ -58,7 +58,7 @@ final class ReplicaMutants {
                     .foundBy(2)
                     .in("replica/Replica", "} else if (merged.isWhole()) {", "} else if (merged != null) {"),
             breaking("rule 13: merges are never limited", "sibling limit on replica puts")
-                    .foundBy(1367)
+                    .foundBy(1857)
                     .among("REFUSALS")
                     .in(
                             "kernel/Shard",

@@ -47,7 +47,7 @@ final class RingMutants {
                             "if (!next.clusterId().equals(settings.clusterId())) {",
                             "if (next.clusterId().isEmpty()) {"),
             breaking("§3: nodes gossip the epoch and pull it from each other", "no node announces its ring")
-                    .foundBy(89)
+                    .foundBy(186)
                     .in(
                             "kernel/RingKeeper",
                             "        if (!member.equals(self)) {",

@@ -20,7 +20,7 @@ final class WireMutants {
                     .foundBy(137)
                     .in("kernel/Shard", "? state.state().isIntact()", "? state != null"),
             breaking("row 15: each node checks the values that it gets", "damaged write is coordinated")
-                    .foundBy(95)
+                    .foundBy(137)
                     .in(
                             "coordinator/Coordinator",
                             "if (!request.write().isIntact()) {",

@@ -62,14 +62,14 @@ final class WriteMutants {
                             "!holds(write.condition(), all.at(now).values())) {",
                             "!holds(write.condition(), own.at(now).values())) {"),
             breaking("rule 18: fewer than R answers reject", "condition checked on too few answers")
-                    .foundBy(388)
+                    .foundBy(832)
                     .among("REFUSALS")
                     .in("coordinator/WriteDecision", "if (answers < readQuorum) {", "if (answers < 1) {"),
             breaking("rule 19: too few answered, a tombstone is written", "delete of nothing on too few answers")
                     .foundBy(9)
                     .in("coordinator/WriteDecision", "asked.isEnough() && all.isAbsent()) {", "all.isAbsent()) {"),
             breaking("G7: once written or sent, never a refusal", "timeout reported as failed")
-                    .foundBy(3)
+                    .foundBy(4)
                     .in(
                             "coordinator/ReplicaWrites",
                             "next.end(context.indeterminate(decision.acks()));",
@@ -92,14 +92,14 @@ final class WriteMutants {
             breaking(
                             "rule 8: a refusal counts only if no other attempt may be done",
                             "refusal though an attempt is out")
-                    .foundBy(3686)
+                    .foundBy(3694)
                     .among("REFUSALS")
                     .in(
                             "coordinator/ForwardDecision",
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(491)
+                    .foundBy(584)
                     .in(
                             "coordinator/WriteDecider",
                             "} else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {",
@@ -129,7 +129,7 @@ final class WriteMutants {
                             "context.timers.after(scope.remainingMillis(),",
                             "context.timers.after(2L * scope.remainingMillis(),"),
             breaking("rule 8: a write begins anew once its silent node is out of reach", "two attempts at most")
-                    .foundBy(14)
+                    .foundBy(699)
                     .among("QUIET_KEYS")
                     .in("coordinator/ForwardOperation", "if (decision.hasBeenSilent() &&", "if (write == null &&"),
             breaking("rule 48: a write waits for owners that may be ahead", "returned owners ask only each other")
