@@ -29,7 +29,6 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
-import dev.stator.ring.RingState;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -195,11 +194,10 @@ final class OperationContext {
 
     /** The owners in reach that may be the only ones with an acknowledged write of the key (PROTOCOL rule 48). */
     List<DiskId> ownersAhead(Route route, Key key) {
-        RingState ring = route.view().ring();
-        if (!settings.isSloppy() || ring.members().size() <= ring.factor()) { // no hint counts for a write
+        if (!settings.isSloppy() || !route.view().hasFallbacks()) {
             return List.of();
         }
-        int partition = ring.partitionOf(key);
+        int partition = route.view().ring().partitionOf(key);
         return route.readers().stream()
                 .filter(owner -> mayHaveMissedWritesOf.test(partition, owner))
                 .toList();

@@ -96,13 +96,13 @@ public final class FullOwners {
 
     public void viewChanged(ClusterView next) {
         view = next;
-        if (!isNoteAskedFor && settings.isSloppy() && hasFallbacks(next)) {
+        if (!isNoteAskedFor && settings.isSloppy() && next.hasFallbacks()) {
             isNoteAskedFor = true;
             readNote(settings.shard());
         }
         boolean wasAnyFull = isAnyFull;
         isAnyFull = settings.isSloppy()
-                && hasFallbacks(next)
+                && next.hasFallbacks()
                 && next.exceptions().values().stream().anyMatch(standing -> standing.disk() == DiskState.FULL);
         if (!isAnyFull && !wasAnyFull && !isAfterRestart) {
             return;
@@ -118,10 +118,6 @@ public final class FullOwners {
             isTicking = true;
             ports.timers().after(TICK_MILLIS, this::tick);
         }
-    }
-
-    private static boolean hasFallbacks(ClusterView view) {
-        return view.ring().members().size() > view.ring().factor();
     }
 
     /** An owner that joins later is no witness: it gets its data from the others. */

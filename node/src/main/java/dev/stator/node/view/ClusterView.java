@@ -111,6 +111,11 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
                 && !ring.removed().contains(diskId);
     }
 
+    /** Does the ring have more members than a key has owners? Otherwise no hint counts for a write. */
+    public boolean hasFallbacks() {
+        return ring.members().size() > ring.factor();
+    }
+
     public Placement placementOf(Key key) {
         return ring.placement(ring.partitionOf(key));
     }
