@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>In a LastWriteWins store a state is a <i>register</i> (PROTOCOL rule 17): one version under a stamp, and nothing
  * else. Of two registers the later one is kept, with the renewal of an earlier attempt that it meets.
  *
- * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Immutable; versions ascend by dot.
+ * <p>{@link #merge} is commutative, associative and idempotent, and needs no clock. Only whether a register meets such
+ * a renewal can depend on the order. Immutable; versions ascend by dot.
  */
 public final class KeyState {
     /** How many replaced writes a key remembers, to recognise late retries. */
