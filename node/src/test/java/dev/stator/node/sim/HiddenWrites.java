@@ -66,9 +66,12 @@ final class HiddenWrites implements Checker {
         return writes.computeIfAbsent(key, any -> new ArrayList<>());
     }
 
-    /** A coordinator has made a version of the write, and now knows these dots. */
+    /**
+     * A coordinator has made a version of the write, and now knows these dots. A version on a restored disk has no
+     * effect: {@link QuarantinedNodes} checks that it is neither sent nor acknowledged.
+     */
     void decided(SimNode coordinator, UserWrite write, DottedSet known) {
-        if (!write.isPlain() || write.tries().isEmpty()) {
+        if (!write.isPlain() || write.tries().isEmpty() || coordinator.isRestored()) {
             return;
         }
         Operation first = write.tries().get(0);

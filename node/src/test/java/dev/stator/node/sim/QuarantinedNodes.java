@@ -4,6 +4,7 @@ import dev.stator.node.message.Gossip;
 import dev.stator.node.message.Message;
 import dev.stator.node.message.Reply;
 import dev.stator.node.message.RingMessage;
+import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Table;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.Key;
@@ -12,6 +13,7 @@ import dev.stator.ring.Key;
  * Checks nodes whose disks went back in time (PROTOCOL rule 20). Such a node finds out by the end of the run. Before
  * and after that it sends gossip, rings and refusals only, and not NOT_ME, since it may have carried out the forwarded
  * write earlier. It changes nothing on its disk, unless it reached no peer for so long that it began to serve alone.
+ * Even then it acknowledges no version.
  */
 final class QuarantinedNodes implements Checker {
     private final History history;
@@ -26,6 +28,13 @@ final class QuarantinedNodes implements Checker {
                 message instanceof Gossip || message instanceof RingMessage || message instanceof Reply.Refused;
         if (from.isRestored() && !isNothing) {
             history.violated("a store in doubt serves nothing", from + " sends " + message);
+        }
+    }
+
+    @Override
+    public void onEnd(Operation operation) {
+        if (operation.node().isRestored() && operation.outcome() instanceof WriteOutcome.Written) {
+            history.violated("a store in doubt serves nothing", operation.toString());
         }
     }
 
