@@ -8,7 +8,15 @@ import java.net.http.HttpResponse;
 import java.time.Instant;
 
 /** The answer to a {@link Request}, from a response or from a result of a batch. What it lacks is empty. */
-record Answer(int status, String context, String etag, String siblings, String expires, String type, String body) {
+record Answer(
+        int status,
+        String context,
+        String etag,
+        String siblings,
+        String expires,
+        String ignored,
+        String type,
+        String body) {
     static Answer of(HttpResponse<String> response) {
         HttpHeaders headers = response.headers();
         return new Answer(
@@ -20,6 +28,7 @@ record Answer(int status, String context, String etag, String siblings, String e
                         .map(date ->
                                 RFC_1123_DATE_TIME.parse(date, Instant::from).toString())
                         .orElse(""),
+                headers.firstValue("Stator-Ignored").orElse(""),
                 headers.firstValue("Content-Type").orElse(""),
                 response.body());
     }
@@ -31,6 +40,7 @@ record Answer(int status, String context, String etag, String siblings, String e
                 result.path("etag").asText(),
                 result.path("siblings").asText(),
                 result.path("expires").asText(),
+                result.path("ignored").asText(),
                 "application/json",
                 result.toString());
     }

@@ -84,6 +84,8 @@ final class PlannedWrite {
                 answer.siblings(),
                 Integer.toString(after.values().size()));
         compareExpiry(answer);
+        boolean hasBoth = request.options().keySet().containsAll(Set.of("ttl", "expires"));
+        story.expect("Whether the expiry is named as ignored", answer.ignored().matches("(?i).*expires.*"), hasBoth);
     }
 
     /** No answer reports an expiry that the data does not get. The get after each write shows what the data has got. */
@@ -117,6 +119,9 @@ final class PlannedWrite {
         Instant end = story.calendar.endOf(lifetime);
         if (lifetime == Lifetime.HOUR) {
             add("ttl", Duration.between(Instant.now(), end).toMillis() + "ms", "a TTL of an hour");
+            if (story.steps() % 4 == 0) {
+                add("expires", story.calendar.endOf(Lifetime.DAY).toString(), "an expiry that has no effect");
+            }
         } else if (lifetime != Lifetime.FOREVER) {
             add("expires", end.toString(), "Stator-Expires: " + end);
         }
