@@ -307,7 +307,7 @@ final class AntiEntropyPass {
             }
             return tombstones.check(entry.key(), record);
         }
-        if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
+        if (entry.isDamaged()) {
             heal(entry.key());
         }
         return false;

@@ -119,6 +119,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
                     .execute(() -> shard.start(
                             (peer, isSlow) -> on(shards.get(0), () -> peerStatus.slow(index, peer, isSlow)),
                             drained -> on(shards.get(0), () -> sweepKeeper.drained(index, drained)),
+                            this::repair,
                             permits.of(shards.get(0), target)));
         }
         shards.get(0).loop().execute(() -> {

@@ -97,6 +97,7 @@ public final class Shard {
     private final Links links;
     private final PeerPaces paces = new PeerPaces();
     private PaceReport paceReport = (peer, isSlow) -> {};
+    private Consumer<Key> damageReport = key -> {};
     private volatile Load load = new Load(0, 0);
     private Clock.Ticks awakeAt;
     private @Nullable ClusterView view;
@@ -190,8 +191,14 @@ public final class Shard {
                 calls,
                 new MovingRecords(settings.partitions(), records, leaves, replica, antiEntropy, calls),
                 replica::resume);
-        this.listing =
-                new Listing(ports, calls, fullOwners, antiEntropy::serve, settings.partitions(), settings.readQuorum());
+        this.listing = new Listing(
+                ports,
+                calls,
+                fullOwners,
+                antiEntropy::serve,
+                key -> damageReport.accept(key),
+                settings.partitions(),
+                settings.readQuorum());
         this.links = new Links(
                 new Links.Settings(
                         settings.clusterId(),
@@ -267,10 +274,12 @@ public final class Shard {
      * Starts the timers. Called once, on the shard's loop, before any other method.
      *
      * @param drained gets each sweep number that is drained here, on the shard's loop (PROTOCOL rule 14)
+     * @param damaged gets the keys of damaged records that lists meet, which may belong to other shards
      * @param permits of the node to copy partitions
      */
-    public void start(PaceReport report, LongConsumer drained, Transfers.Permits permits) {
+    public void start(PaceReport report, LongConsumer drained, Consumer<Key> damaged, Transfers.Permits permits) {
         paceReport = report;
+        damageReport = damaged;
         hints.start();
         handoff.start(drained);
         transfers.start(permits);

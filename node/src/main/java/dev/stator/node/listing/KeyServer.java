@@ -8,6 +8,7 @@ import dev.stator.node.port.Span;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Table;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.Key;
 import dev.stator.ring.RingState;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *       KeysAnswer}.
  *   <li>This node must be an owner that reads ask, when the question arrives and when it is answered. Any node
  *       answers a question for hints.
+ *   <li>A damaged record ends the answer, and is repaired (FAILURES 8).
  * </ol>
  */
 final class KeyServer {
@@ -40,16 +42,18 @@ final class KeyServer {
     private final Storage storage;
     private final Clock clock;
     private final BackgroundPace pace;
+    private final Consumer<Key> repair;
     private final Deque<Question> waiting = new ArrayDeque<>();
     private boolean isBusy;
     private int scannedRecords; // in the last scan, which the next one waits for
     private long scannedBytes;
     private @Nullable ClusterView view;
 
-    KeyServer(Storage storage, Clock clock, BackgroundPace pace) {
+    KeyServer(Storage storage, Clock clock, BackgroundPace pace, Consumer<Key> repair) {
         this.storage = storage;
         this.clock = clock;
         this.pace = pace;
+        this.repair = repair;
     }
 
     void viewChanged(ClusterView next) {
@@ -119,6 +123,11 @@ final class KeyServer {
             if (scan instanceof Storage.Scan.Page read) {
                 scannedRecords = read.entries().size();
                 scannedBytes = read.valueBytes();
+                if (!request.isForHints()) {
+                    read.entries().stream()
+                            .filter(Storage.Entry::isDamaged)
+                            .forEach(entry -> repair.accept(entry.key()));
+                }
             }
             boolean isMore = scan instanceof Storage.Scan.Page page && !answer.isCompleteWith(page);
             if (isMore && !clock.monotonic().isAfter(end)) {

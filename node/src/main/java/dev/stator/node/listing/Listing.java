@@ -11,6 +11,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Calls;
 import dev.stator.node.port.Ports;
 import dev.stator.node.view.ClusterView;
+import dev.stator.ring.Key;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BiConsumer;
@@ -37,6 +38,7 @@ public final class Listing {
     /**
      * @param ownLeaves answers a question for the Merkle leaves of this node
      * @param partitions of the store
+     * @param repair gets the keys of damaged records
      * @param readQuorum R
      */
     public Listing(
@@ -44,12 +46,13 @@ public final class Listing {
             Calls calls,
             FullOwners fullOwners,
             BiConsumer<MerkleRequest, Consumer<Reply>> ownLeaves,
+            Consumer<Key> repair,
             int partitions,
             int readQuorum) {
         this.ports = ports;
         this.partitions = partitions;
         this.readQuorum = readQuorum;
-        this.server = new KeyServer(ports.storage(), ports.clock(), ports.pace());
+        this.server = new KeyServer(ports.storage(), ports.clock(), ports.pace(), repair);
         this.context = new StretchOperation.ListingContext(ports, calls, server, fullOwners, ownLeaves, readQuorum);
     }
 

@@ -140,7 +140,11 @@ public interface Storage {
     }
 
     /** @param record Found, or Failed if the record cannot be read */
-    record Entry(Key key, Lookup record) {}
+    record Entry(Key key, Lookup record) {
+        public boolean isDamaged() {
+            return record instanceof Lookup.Failed failed && failed.isDamaged();
+        }
+    }
 
     sealed interface Leaves {
         /** @param sums by the index of the leaf in its partition, or of the part in its arc */

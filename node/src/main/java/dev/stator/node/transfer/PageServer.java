@@ -173,7 +173,7 @@ final class PageServer {
         long bytes = 0;
         for (Storage.Entry entry : entries) {
             if (!(entry.record() instanceof Storage.Lookup.Found found)) {
-                if (entry.record() instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
+                if (entry.isDamaged()) {
                     records.repair(entry.key());
                 }
                 return readable;

@@ -5,10 +5,12 @@ import static dev.stator.node.kernel.Story.put;
 import static dev.stator.node.kernel.Story.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.message.KeysQuery;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.Request;
 import dev.stator.node.version.CausalContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,16 @@ class MetadataStoriesTest {
 
         assertThat(story.node("B").damaged).isEmpty();
         assertThat(valuesOf(story.node("B").stored())).containsExactly("milk");
+    }
+
+    @Test
+    void damagedValueThatAListMeetsIsRepairedAtOnce() {
+        damageValue(story.node("B"));
+
+        story.node("B").list(new KeysQuery(Optional.empty(), KeysQuery.Place.FIRST, 1_000, true));
+        story.pass(100);
+
+        assertThat(story.node("B").damaged).isEmpty();
     }
 
     @Test

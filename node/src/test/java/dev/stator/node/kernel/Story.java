@@ -351,7 +351,7 @@ public final class Story {
             generations++;
             Shard next = new Shard(
                     new ShardConfig(id, 0, 1, settings, 1 << 20, 3, cacheBytes, 100, 1 << 20, 2, lifetimes), ports());
-            next.start((peer, isSlow) -> {}, number -> drained = number, new Transfers.Permits() {
+            next.start((peer, isSlow) -> {}, number -> drained = number, next::repair, new Transfers.Permits() {
                 @Override
                 public void ask(Runnable granted) {
                     ready.add(granted);

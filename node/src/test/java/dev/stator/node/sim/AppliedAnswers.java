@@ -99,7 +99,8 @@ final class AppliedAnswers implements Checker {
      * owners.
      */
     private boolean mayFlipBits(SimNode node) {
-        return node.index() == 0 && cluster.swarm().has(Faults.BIT_FLIPS);
+        return node.index() == 0 && cluster.swarm().has(Faults.BIT_FLIPS)
+                || cluster.swarm().has(Faults.DAMAGED_BLOBS);
     }
 
     private static boolean isHinted(SimNode node, Key key, Version version) {

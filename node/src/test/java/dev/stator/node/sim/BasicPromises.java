@@ -38,7 +38,7 @@ final class BasicPromises implements Checker {
         }
     }
 
-    private static boolean isWell(Operation operation) {
+    static boolean isWell(Operation operation) {
         return operation.read() instanceof ReadOutcome.Answer
                 || operation.outcome() instanceof WriteOutcome.Written
                 || operation.outcome() instanceof WriteOutcome.NothingToDelete;

@@ -34,6 +34,7 @@ final class Faults {
     static final Fault BLIND_SPOTS = Fault.amongUsers("blind-spots", 3 * SECONDS, DiskFaults::failReadsForLong);
     static final Fault WRITE_ERRORS = Fault.of("write-errors", 6 * SECONDS, DiskFaults::failWrite);
     static final Fault BIT_FLIPS = Fault.of("bit-flips", 5 * SECONDS, DiskFaults::flipBits);
+    static final Fault DAMAGED_BLOBS = Fault.of("damaged-blobs", 5 * SECONDS, DamagedBlobs::strike);
     static final Fault FULL_DISKS = Fault.of("full-disks", 6 * SECONDS, DiskFaults::fill);
     static final Fault SCARCE_DISKS = Fault.of("scarce-disks", 6 * SECONDS, DiskFaults::fillNearly);
 

@@ -22,7 +22,8 @@ final class HintDeletions implements Checker {
         this.history = history;
         this.cluster = cluster;
         this.purges = purges;
-        this.isPromised = !cluster.swarm().has(Faults.BIT_FLIPS);
+        this.isPromised =
+                !cluster.swarm().has(Faults.BIT_FLIPS) && !cluster.swarm().has(Faults.DAMAGED_BLOBS);
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.util.Objects;
  *   <li>Where R+W>N, a page knows the last write of each key that W owners had acknowledged when the page began. It may
  *       lack the key only if a tombstone or an expiring value is at least as new as that write.
  *   <li>The same holds with {@code valuesSince}, although one owner may answer for all (PROTOCOL §5).
+ *   <li>No page fails while {@link DamagedBlobs} are the only fault.
  * </ol>
  */
 final class ListedKeys implements Checker {
@@ -93,6 +94,12 @@ final class ListedKeys implements Checker {
                     checkWrite(asked, operation, listed.getOrDefault(operation.key(), KeyState.EMPTY));
                 }
             }
+        }
+    }
+
+    void failed(Asked asked, KeysOutcome outcome) {
+        if (cluster.swarm().purpose == Purpose.DAMAGE) {
+            history.violated("damaged blobs cost no quorum", asked + " ends with " + outcome);
         }
     }
 

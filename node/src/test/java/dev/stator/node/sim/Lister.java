@@ -72,6 +72,7 @@ final class Lister {
                 checker.check(asked, page);
                 page.next().ifPresentOrElse(next -> cluster.after(0, () -> ask(from(next, query))), this::scheduleNext);
             } else {
+                checker.failed(asked, outcome);
                 again.run();
             }
         });

@@ -59,6 +59,9 @@ enum Purpose {
      */
     QUIET_KEYS,
 
+    /** {@link DamagedBlobs} on all disks are the only fault, while users read, write and list quiet keys. */
+    DAMAGE,
+
     /** Objects of fields (PROTOCOL §7): the users are {@link Shopper}s, under the faults that the swarm has drawn. */
     PATCHES,
 
@@ -83,6 +86,7 @@ enum Purpose {
     private static final double STRAGGLING = 0.05;
     private static final double EXPIRING = 0.05;
     private static final double MOVED = 0.12;
+    private static final double DAMAGE_FROM = 0.83;
     private static final double QUIET_FROM = 0.84;
     private static final double RENEWING_FROM = 0.86;
     private static final double PATCHING_FROM = 0.9;
@@ -92,8 +96,8 @@ enum Purpose {
         if (dice >= RENEWING_FROM) {
             return dice >= PATCHING_FROM ? PATCHES : RENEWALS;
         }
-        if (dice >= QUIET_FROM) {
-            return QUIET_KEYS;
+        if (dice >= DAMAGE_FROM) {
+            return dice >= QUIET_FROM ? QUIET_KEYS : DAMAGE;
         }
         if (dice >= STRAGGLING_FROM) {
             double beyond = dice - STRAGGLING_FROM - STRAGGLING;
@@ -148,6 +152,7 @@ enum Purpose {
             case STRAGGLERS -> stragglers(swarm, chance);
             case PURGE_RACES -> purgeRaces(swarm, chance);
             case QUIET_KEYS -> quietKeys(swarm, chance);
+            case DAMAGE -> damage(swarm, chance);
             case EXPIRY -> expiry(swarm, chance);
             case RENEWALS -> renewals(swarm, chance);
             default -> throw new IllegalStateException("no swarm is defined for " + this);
@@ -189,6 +194,13 @@ enum Purpose {
         swarm.timeoutMillisMax = 10_000;
         swarm.requestKinds = new EnumMap<>(Map.of(PUT, 4, PUT_WITH_CONTEXT, 1, DELETE, 3, DELETE_WITH_CONTEXT, 1));
         swarm.lifetimes = Lifetimes.USUAL;
+    }
+
+    private static void damage(Swarm swarm, Chance chance) {
+        quietKeys(swarm, chance);
+        swarm.faults = some(chance, 1, 3 * SECONDS, Faults.DAMAGED_BLOBS);
+        swarm.nodes = chance.between(3, 5);
+        swarm.requestKinds.put(GET, 6);
     }
 
     private static void deletion(Swarm swarm, Chance chance) {

@@ -19,8 +19,9 @@ class PurposeTest {
             drawn.merge(Simulation.swarmOf(seed).purpose, 1, Integer::sum);
         }
 
-        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 48 / 100, SEEDS * 52 / 100);
+        assertThat(drawn.get(Purpose.NONE)).isBetween(SEEDS * 46 / 100, SEEDS * 50 / 100);
         assertThat(drawn.get(Purpose.QUIET_KEYS)).isBetween(SEEDS / 100, SEEDS * 3 / 100);
+        assertThat(drawn.get(Purpose.DAMAGE)).isBetween(SEEDS / 200, SEEDS * 2 / 100);
         assertThat(drawn.get(Purpose.RENEWALS)).isBetween(SEEDS * 3 / 100, SEEDS * 5 / 100);
         assertThat(drawn.get(Purpose.PATCHES)).isBetween(SEEDS * 8 / 100, SEEDS * 12 / 100);
         assertThat(drawn.get(Purpose.DELETION)).isBetween(SEEDS * 4 / 100, SEEDS * 6 / 100);

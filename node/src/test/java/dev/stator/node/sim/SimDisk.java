@@ -285,15 +285,20 @@ final class SimDisk {
     void flipBits(double share) {
         for (Key key : durable.tables.all(Table.RECORDS).keySet()) {
             if (chance.happens(share)) {
-                applied.damaged.add(key);
-                durable.damaged.add(key);
-                flippedAt.computeIfAbsent(key, any -> new ArrayList<>()).add(scheduler.now());
+                damage(key);
             }
             if (chance.happens(share)) {
                 applied.damagedMetadata.add(key);
                 durable.damagedMetadata.add(key);
             }
         }
+    }
+
+    /** Flips a bit of the record, and none of its metadata. */
+    void damage(Key key) {
+        applied.damaged.add(key);
+        durable.damaged.add(key);
+        flippedAt.computeIfAbsent(key, any -> new ArrayList<>()).add(scheduler.now());
     }
 
     /**

@@ -144,6 +144,9 @@ public final class Simulation {
                 registry.whenMade((made, state) -> outages.decided(made.write(), state.known()));
                 history.add(outages);
             }
+            if (swarm.purpose == Purpose.DAMAGE) {
+                history.add(new DamagedBlobs(history));
+            }
             history.add(new RecentWrites(history, cluster));
             history.add(new Conditions(history, registry, cluster));
             history.add(new AppliedAnswers(history, cluster, registry, purges));

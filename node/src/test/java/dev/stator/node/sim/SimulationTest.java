@@ -43,6 +43,7 @@ class SimulationTest {
             "LEAF_COUNTED",
             "RECORD_HEALED",
             "damaged metadata read",
+            "blob damaged",
             "metadata of a damaged record read",
             "PEER_SLOW",
             "DISK_SCARCE",

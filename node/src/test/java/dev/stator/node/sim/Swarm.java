@@ -128,9 +128,10 @@ final class Swarm {
         Purpose purpose = Purpose.drawn(chance);
         Swarm swarm = new Swarm(chance);
         purpose.applyTo(swarm, chance.fork("purposeful"));
-        swarm.hasLists = purpose.allowsLists()
-                && !swarm.isLastWriteWins()
-                && chance.fork("has lists").happens(0.2);
+        swarm.hasLists = purpose == Purpose.DAMAGE
+                || purpose.allowsLists()
+                        && !swarm.isLastWriteWins()
+                        && chance.fork("has lists").happens(0.2);
         return swarm;
     }
 

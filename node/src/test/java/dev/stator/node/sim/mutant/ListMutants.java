@@ -28,7 +28,11 @@ final class ListMutants {
             breaking("§5: at least R owners have sent leaves", "list since a time ignores silent owners")
                     .foundBy(2251)
                     .among(LISTS)
-                    .in("listing/LeafComparison", "sums.size() == owners.size()", "!sums.isEmpty()"));
+                    .in("listing/LeafComparison", "sums.size() == owners.size()", "!sums.isEmpty()"),
+            breaking("rule 4: one shard writes a key", "list has a damaged record repaired by its own shard")
+                    .foundBy(47)
+                    .among("DAMAGE")
+                    .in("kernel/Shard", "key -> damageReport.accept(key)", "antiEntropy::repair"));
 
     private ListMutants() {}
 }
