@@ -11,7 +11,9 @@ spec:
   durability: Fsync
 
   # This concerns only local volumes: one whose Node is deleted or out of service is replaced and refilled.
-  replaceLostDisksAfter: 15m
+  # An upgrade's next drain waits for this time and for the refill. A refill of this size takes hours, so read
+  # "Managed upgrades" in docs/DRAINS.md before you use local volumes.
+  replaceLostDisksAfter: 1m
 
   nodePools:
   - name: std
