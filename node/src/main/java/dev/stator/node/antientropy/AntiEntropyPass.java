@@ -246,7 +246,7 @@ final class AntiEntropyPass {
             } else {
                 tombstones.beginBatches();
                 if (hasFailedTooOften()) {
-                    giveUp(now);
+                    giveUp(now, scan instanceof Storage.Scan.Failed failed ? failed.reason() : "unknown");
                 }
                 pause();
             }
@@ -396,9 +396,9 @@ final class AntiEntropyPass {
     }
 
     /** The leaf cannot be scanned. The next count begins behind it. */
-    private void giveUp(Stretch now) {
+    private void giveUp(Stretch now, String reason) {
         LeafId leaf = new LeafId(now.count.partition(), now.next);
-        context.telemetry().warn("the records of a Merkle tree leaf cannot be listed; " + leaf);
+        context.telemetry().warn("the records of a Merkle tree leaf cannot be listed; " + leaf + " reason=" + reason);
         leaves.giveUp(leaf);
         leavesChanged++;
         advance(now);

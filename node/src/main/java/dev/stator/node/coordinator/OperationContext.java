@@ -78,6 +78,7 @@ final class OperationContext {
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     final ReturningNodes returning;
+    private Clock.@Nullable Ticks fullUntil;
     Consumer<Key> writeReport = key -> {};
     Predicate<Feature> hasOlderLink = feature -> false;
     LongSupplier renewalDelayMillis = () -> 0;
@@ -114,7 +115,15 @@ final class OperationContext {
     }
 
     /** Takes a changed view. Operations that waited for a newer ring start again. */
+    /** Did this node's disk get space so recently? Other owners have applied its nested patches until then. */
+    boolean wasFullWithin(long millis) {
+        return fullUntil != null && fullUntil.millisUntil(clock.monotonic()) < millis;
+    }
+
     void viewChanged(ClusterView next) {
+        if (view != null && !view.disk(self()).takesWrites()) {
+            fullUntil = clock.monotonic();
+        }
         view = next;
         ringWaiters.ringChanged(next.ring().epoch());
     }

@@ -81,7 +81,7 @@ final class ReadBeforeWrite implements WritePhase {
             return;
         }
         if (scope.isNestedPatch()) {
-            scope.route().previousInTurn().ifPresent(asked::await);
+            scope.previousInTurn().forEach(asked::await);
         }
         if (plan.readsFirst()) {
             context.ownersAhead(scope.route(), scope.key()).forEach(asked::await);

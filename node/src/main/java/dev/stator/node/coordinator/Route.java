@@ -5,7 +5,6 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The view of the cluster and the placement of the key under which an operation sends its requests. */
@@ -35,10 +34,8 @@ record Route(ClusterView view, Placement placement) {
         return view.isReachable(owner) && view.disk(owner).takesWrites();
     }
 
-    /** The owner in reach that applied nested patches while this node was away, or before it became an owner. */
-    Optional<DiskId> previousInTurn() {
-        return placement.owners().stream()
-                .filter(owner -> !owner.equals(view.self()) && view.isReachable(owner))
-                .findFirst();
+    /** In their order before a move. */
+    Stream<DiskId> otherOwnersInReach() {
+        return placement.owners().stream().filter(owner -> !owner.equals(view.self()) && view.isReachable(owner));
     }
 }

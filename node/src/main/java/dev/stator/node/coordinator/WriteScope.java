@@ -2,7 +2,9 @@ package dev.stator.node.coordinator;
 
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.record.Records;
+import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import java.util.stream.Stream;
 
 /**
  * What all phases of a {@link WriteOperation} work with. A newer ring gives the operation a new scope.
@@ -17,6 +19,12 @@ record WriteScope(
         RequesterCheck presence,
         WriteMemory memory,
         Route route) {
+    /** The other owners hear within this time that a full disk has space again. */
+    private static final long NEWS_OF_SPACE_MILLIS = 500;
+
+    /** After this time, anti-entropy has brought what the other owners wrote while the disk was full. */
+    private static final long CATCHING_UP_MILLIS = 30_000;
+
     Key key() {
         return write.key();
     }
@@ -39,14 +47,22 @@ record WriteScope(
         return new WriteScope(context, write, isNestedPatch, attempt, presence, memory, context.route(key()));
     }
 
+    /** The owners that may have applied the nested patch before this one (PROTOCOL rule 41). */
+    Stream<DiskId> previousInTurn() {
+        boolean isAnyPassedOver =
+                attempt.isLast() || context.isBehind(route, key()) || context.wasFullWithin(CATCHING_UP_MILLIS);
+        return route.otherOwnersInReach().limit(isAnyPassedOver ? Long.MAX_VALUE : 1);
+    }
+
     /** Is this a nested patch that an earlier owner applies (PROTOCOL rule 41)? */
     boolean isOutOfTurn() {
         if (attempt.isLast() || attempt.askFirst() || !isNestedPatch || !isOwner()) {
             return false;
         }
         Route now = context.route(key());
-        return now.readers().stream()
-                .takeWhile(owner -> !owner.equals(context.self()))
-                .anyMatch(earlier -> now.takesTurn(earlier) || context.returning.contains(earlier));
+        return context.wasFullWithin(NEWS_OF_SPACE_MILLIS)
+                || now.readers().stream()
+                        .takeWhile(owner -> !owner.equals(context.self()))
+                        .anyMatch(earlier -> now.takesTurn(earlier) || context.returning.contains(earlier));
     }
 }

@@ -197,7 +197,14 @@ public final class Membership {
     }
 
     public void disk(DiskState state) {
+        boolean isFreed = state.takesWrites() && !own.profile().disk().takesWrites();
         announce(own.with(new Profile(own.profile().endpoint(), state)));
+        for (int index = 0; isFreed && index < table.roster().size(); index++) { // PROTOCOL rule 41
+            if (table.contacts().contains(index)
+                    && !table.roster().diskId(index).equals(self)) {
+                gossipSender.ping(table.roster().diskId(index));
+            }
+        }
     }
 
     public void sweep(Sweep sweep) {

@@ -82,6 +82,11 @@ final class DiskFaults {
         cluster.nodes().forEach(node -> node.fillDisk(chance.happens(0.8) ? 0.93 : 0.3));
     }
 
+    /** One of the first two disks becomes full, or gets space again. So each key keeps an owner with space. */
+    static void fillOrFree(SimCluster cluster, Chance chance) {
+        cluster.nodes().get(chance.below(2)).fillDisk(chance.happens(0.5) ? 0.96 : 0.3);
+    }
+
     /** One disk or all disks fill up, and later have free space again (FAILURES 92, 96). */
     static void fill(SimCluster cluster, Chance chance) {
         boolean strikesAll = chance.happens(0.4);

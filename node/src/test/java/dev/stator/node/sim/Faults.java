@@ -37,6 +37,7 @@ final class Faults {
     static final Fault DAMAGED_BLOBS = Fault.of("damaged-blobs", 5 * SECONDS, DamagedBlobs::strike);
     static final Fault FULL_DISKS = Fault.of("full-disks", 6 * SECONDS, DiskFaults::fill);
     static final Fault SCARCE_DISKS = Fault.of("scarce-disks", 6 * SECONDS, DiskFaults::fillNearly);
+    static final Fault FREED_DISKS = Fault.of("freed-disks", 2 * SECONDS, DiskFaults::fillOrFree);
 
     static final Fault ROLLBACKS = Fault.of("rollbacks", 2 * SECONDS, LostDiskFaults::rollBack);
     static final Fault CLONES = Fault.of("clones", 4 * SECONDS, LostDiskFaults::copy);

@@ -175,6 +175,10 @@ enum Purpose {
         swarm.delayNanos = chance.logarithmic(MILLIS / 2, 10 * MILLIS);
         swarm.timeoutMillisMax = 5_000;
         swarm.faults.putAll(some(chance, 0.4, 2 * SECONDS, Faults.SCARCE_DISKS));
+        if (chance.happens(0.3)) {
+            swarm.faults = some(chance, 1, SECONDS, Faults.FREED_DISKS);
+            swarm.hintBytesMax = Swarm.HINT_BYTES_USUALLY;
+        }
     }
 
     private static void quietKeys(Swarm swarm, Chance chance) {

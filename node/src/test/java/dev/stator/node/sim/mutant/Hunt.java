@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.node.sim.FarStores;
 import dev.stator.node.sim.RunRaces;
 import dev.stator.node.sim.Simulation;
+import dev.stator.testkit.mutant.Mutant;
+import dev.stator.testkit.mutant.MutantCompiler;
+import dev.stator.testkit.mutant.MutantLoader;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +44,7 @@ final class Hunt {
         }
     }
 
-    private final MutantCompiler compiler = new MutantCompiler();
+    private final MutantCompiler compiler = new MutantCompiler(Mutants.MODULE);
     private final Map<String, String> unmutated = new ConcurrentHashMap<>(); // violations by simulator and seed
     private final int threads;
     private final int kills;
@@ -78,7 +81,7 @@ final class Hunt {
     }
 
     Result hunt(Mutant mutant) throws ReflectiveOperationException {
-        MutantLoader loader = new MutantLoader(compiler.compile(mutant));
+        MutantLoader loader = new MutantLoader(Mutants.MODULE, compiler.compile(mutant));
         Class<?> simulator = simulatorOf(mutant);
         Class<?> mutated = loader.loadClass(simulator.getName());
         Map<Long, String> violations = new LinkedHashMap<>();

@@ -1,7 +1,8 @@
 package dev.stator.node.sim.mutant;
 
-import static dev.stator.node.sim.mutant.Mutant.breaking;
+import static dev.stator.testkit.mutant.Mutant.breaking;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 
 /** Lists of keys: API, "Lists of keys", and PROTOCOL §5. */

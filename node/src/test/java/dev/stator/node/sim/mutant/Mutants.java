@@ -1,10 +1,13 @@
 package dev.stator.node.sim.mutant;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** All mutants. */
 final class Mutants {
+    static final String MODULE = "dev.stator.node";
+
     static final List<Mutant> ALL = Stream.of(
                     NamingMutants.ALL,
                     VersionMutants.ALL,

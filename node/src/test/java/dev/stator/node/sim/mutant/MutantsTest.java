@@ -2,6 +2,8 @@ package dev.stator.node.sim.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.mutant.Mutant;
+import dev.stator.testkit.mutant.MutantCompiler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -24,11 +26,12 @@ class MutantsTest {
 
     @Test
     void everyMutantAppliesToTheSourceAsItIs() {
+        MutantCompiler compiler = new MutantCompiler(Mutants.MODULE);
         List<String> stale = new ArrayList<>();
 
         for (Mutant mutant : Mutants.ALL) {
             try {
-                assertThat(MutantCompiler.changed(mutant)).as(mutant.name()).isNotEmpty();
+                assertThat(compiler.changed(mutant)).as(mutant.name()).isNotEmpty();
             } catch (MutantCompiler.StaleMutantException e) {
                 stale.add(String.valueOf(e.getMessage()));
             }
@@ -40,7 +43,7 @@ class MutantsTest {
     @Test
     @Tag("ci")
     void everyMutantCompiles() {
-        MutantCompiler compiler = new MutantCompiler();
+        MutantCompiler compiler = new MutantCompiler(Mutants.MODULE);
 
         for (Mutant mutant : Mutants.ALL) {
             assertThat(compiler.compile(mutant)).as(mutant.name()).isNotEmpty();

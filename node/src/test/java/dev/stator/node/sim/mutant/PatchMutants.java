@@ -1,7 +1,8 @@
 package dev.stator.node.sim.mutant;
 
-import static dev.stator.node.sim.mutant.Mutant.breaking;
+import static dev.stator.testkit.mutant.Mutant.breaking;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 
 /** Objects and patches: PROTOCOL §7. {@code NestedPatchStoriesTest} guards the races of rule 41 that seeds miss. */
@@ -51,7 +52,11 @@ final class PatchMutants {
                     .in(
                             "coordinator/NestedPatchOperation",
                             "context.route(write.key()).view().isReachable(owner)",
-                            "!passedOver.add(owner)"));
+                            "!passedOver.add(owner)"),
+            breaking("rule 41: a freed disk takes its turn later", "patch is applied as soon as a disk has space")
+                    .among("freed-disks")
+                    .foundBy(1)
+                    .in("coordinator/WriteScope", "NEWS_OF_SPACE_MILLIS = 500", "NEWS_OF_SPACE_MILLIS = 0"));
 
     private PatchMutants() {}
 }

@@ -1,7 +1,8 @@
 package dev.stator.node.sim.mutant;
 
-import static dev.stator.node.sim.mutant.Mutant.breaking;
+import static dev.stator.testkit.mutant.Mutant.breaking;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 
 /** Reads and read repair: PROTOCOL rules 10 and 11. */

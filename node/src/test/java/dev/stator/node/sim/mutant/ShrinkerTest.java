@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.sim.Shrinker;
 import dev.stator.node.sim.Simulation;
+import dev.stator.testkit.mutant.Mutant;
+import dev.stator.testkit.mutant.MutantCompiler;
+import dev.stator.testkit.mutant.MutantLoader;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +26,7 @@ class ShrinkerTest {
                     .filter(one -> one.name().equals(name))
                     .findFirst()
                     .orElseThrow();
-            MutantLoader loader = new MutantLoader(new MutantCompiler().compile(mutant));
+            MutantLoader loader = new MutantLoader(Mutants.MODULE, new MutantCompiler(Mutants.MODULE).compile(mutant));
             this.simulation = loader.loadClass(Simulation.class.getName());
             this.shrinker = loader.loadClass(Shrinker.class.getName());
             this.seed = new Hunt(1, 1, RUNS_MAX, "")

@@ -1,7 +1,8 @@
 package dev.stator.node.sim.mutant;
 
-import static dev.stator.node.sim.mutant.Mutant.breaking;
+import static dev.stator.testkit.mutant.Mutant.breaking;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 
 /** Copies of a write and its acknowledgement: PROTOCOL rules 5 and 9, §2. */

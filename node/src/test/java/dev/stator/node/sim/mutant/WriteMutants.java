@@ -1,7 +1,8 @@
 package dev.stator.node.sim.mutant;
 
-import static dev.stator.node.sim.mutant.Mutant.breaking;
+import static dev.stator.testkit.mutant.Mutant.breaking;
 
+import dev.stator.testkit.mutant.Mutant;
 import java.util.List;
 
 /** Coordination of writes: PROTOCOL §1, rules 8, 12, 13, 18 and 19; CONSISTENCY G7. */

@@ -1,4 +1,4 @@
-package dev.stator.node.sim.mutant;
+package dev.stator.testkit.mutant;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,30 +11,30 @@ import java.util.List;
  * @param seed a seed that finds it, or 0
  * @param swarms a pattern for the swarms that find it most often; empty if all are alike
  */
-record Mutant(String name, String rule, long seed, String swarms, List<Edit> edits) {
+public record Mutant(String name, String rule, long seed, String swarms, List<Edit> edits) {
     /**
-     * @param file the path below the package of the node, without ".java"
+     * @param file the path below the package of the module, without ".java"
      * @param before must occur exactly once
      */
-    record Edit(String file, String before, String after) {}
+    public record Edit(String file, String before, String after) {}
 
-    Mutant {
+    public Mutant {
         edits = List.copyOf(edits);
     }
 
-    static Mutant breaking(String rule, String name) {
+    public static Mutant breaking(String rule, String name) {
         return new Mutant(name, rule, 0, "", List.of());
     }
 
-    Mutant foundBy(long killer) {
+    public Mutant foundBy(long killer) {
         return new Mutant(name, rule, killer, swarms, edits);
     }
 
-    Mutant among(String pattern) {
+    public Mutant among(String pattern) {
         return new Mutant(name, rule, seed, pattern, edits);
     }
 
-    Mutant in(String file, String before, String after) {
+    public Mutant in(String file, String before, String after) {
         List<Edit> more = new ArrayList<>(edits);
         more.add(new Edit(file, before, after));
         return new Mutant(name, rule, seed, swarms, more);

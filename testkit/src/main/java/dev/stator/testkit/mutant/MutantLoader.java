@@ -1,4 +1,4 @@
-package dev.stator.node.sim.mutant;
+package dev.stator.testkit.mutant;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,20 +6,20 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Loads all of {@code dev.stator.node} again, with the changed classes of a mutant. */
-final class MutantLoader extends ClassLoader {
-    private static final String ROOT = "dev.stator.node.";
-
+/** Loads all classes of a module and its tests again, with the changed classes of a mutant. */
+public final class MutantLoader extends ClassLoader {
+    private final String root;
     private final Map<String, byte[]> changed;
 
-    MutantLoader(Map<String, byte[]> changed) {
+    public MutantLoader(String module, Map<String, byte[]> changed) {
         super(MutantLoader.class.getClassLoader());
+        this.root = module + ".";
         this.changed = changed;
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(ROOT)) {
+        if (!name.startsWith(root)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

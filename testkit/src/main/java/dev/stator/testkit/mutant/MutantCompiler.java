@@ -1,6 +1,5 @@
-package dev.stator.node.sim.mutant;
+package dev.stator.testkit.mutant;
 
-import dev.stator.ring.Location;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,12 +25,11 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Compiles the files that a mutant changes, in memory, against the class path of the tests. */
-final class MutantCompiler {
+public final class MutantCompiler {
     private static final Path SOURCES = Path.of("src/main/java");
-    private static final String ROOT = "dev/stator/node/";
 
     /** The mutant no longer fits the source code: its text is missing or not unique, or the result does not compile. */
-    static final class StaleMutantException extends RuntimeException {
+    public static final class StaleMutantException extends RuntimeException {
         StaleMutantException(Mutant mutant, String reason) {
             super("mutant \"" + mutant.name() + "\": " + reason);
         }
@@ -42,10 +40,17 @@ final class MutantCompiler {
     private final StandardJavaFileManager files =
             compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
 
+    private final String root;
+
+    /** @param module the package of the module whose tests run, such as {@code dev.stator.node} */
+    public MutantCompiler(String module) {
+        this.root = module.replace('.', '/') + "/";
+    }
+
     /** The changed classes and their nested classes, by name. */
-    synchronized Map<String, byte[]> compile(Mutant mutant) {
+    public synchronized Map<String, byte[]> compile(Mutant mutant) {
         List<Source> sources = new ArrayList<>();
-        changed(mutant).forEach((file, text) -> sources.add(new Source(ROOT + file, text)));
+        changed(mutant).forEach((file, text) -> sources.add(new Source(root + file, text)));
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         Outputs outputs = new Outputs(files);
         List<String> options = List.of("-proc:none", "-Xlint:none");
@@ -58,10 +63,10 @@ final class MutantCompiler {
     }
 
     /** The changed text of each file. */
-    static Map<String, String> changed(Mutant mutant) {
+    public Map<String, String> changed(Mutant mutant) {
         Map<String, String> texts = new LinkedHashMap<>();
         for (Mutant.Edit edit : mutant.edits()) {
-            String text = texts.computeIfAbsent(edit.file(), MutantCompiler::text);
+            String text = texts.computeIfAbsent(edit.file(), this::text);
             int at = text.indexOf(edit.before());
             if (at < 0 || text.indexOf(edit.before(), at + 1) >= 0) {
                 throw new StaleMutantException(
@@ -77,9 +82,9 @@ final class MutantCompiler {
         return texts;
     }
 
-    private static String text(String file) {
+    private String text(String file) {
         try {
-            return Files.readString(SOURCES.resolve(ROOT + file + ".java"));
+            return Files.readString(SOURCES.resolve(root + file + ".java"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
