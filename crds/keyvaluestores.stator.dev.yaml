@@ -604,12 +604,12 @@ spec:
                           annotations:
                             additionalProperties:
                               type: string
-                            description: The pods get these annotations.
+                            description: The objects get these annotations.
                             type: object
                           labels:
                             additionalProperties:
                               type: string
-                            description: The pods get these labels. The operator's own labels take precedence.
+                            description: The objects get these labels. The operator's own labels take precedence.
                             type: object
                         type: object
                       nodeSelector:
@@ -794,6 +794,20 @@ spec:
                 - fieldPath: .destination
                   message: "spec.backup.destination must be s3://bucket or s3://bucket/path, with a bucket of 3 to 63 characters (a-z, 0-9, -, ., _) and a path of letters, digits and -_.=/"
                   rule: "self.destination.matches('^s3://[a-z0-9][-a-z0-9._]{1,61}[a-z0-9](/[-A-Za-z0-9_.=]+)*/?$')"
+              commonMetadata:
+                description: "commonMetadata adds labels and annotations to all objects of the store, including its pods, claims and Jobs. A change restarts the nodes."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: The objects get these annotations.
+                    type: object
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: The objects get these labels. The operator's own labels take precedence.
+                    type: object
+                type: object
               conflictResolution:
                 default: Siblings
                 description: "conflictResolution decides between concurrent writes of a key. Siblings keeps all of them, and clients merge them. LastWriteWins keeps the write with the latest timestamp, and loses the others. It is immutable."
@@ -1097,6 +1111,20 @@ spec:
                         allowSmallerSize:
                           description: "If allowSmallerSize is true, size may decrease, to revert a size that the volumes cannot reach. Existing volumes keep their size."
                           type: boolean
+                        metadata:
+                          description: metadata adds labels and annotations to the pool's PersistentVolumeClaims. Existing claims keep those that you remove.
+                          properties:
+                            annotations:
+                              additionalProperties:
+                                type: string
+                              description: The objects get these annotations.
+                              type: object
+                            labels:
+                              additionalProperties:
+                                type: string
+                              description: The objects get these labels. The operator's own labels take precedence.
+                              type: object
+                          type: object
                         size:
                           default: 10Gi
                           description: "size is the size of the volume, such as 10Gi. It can grow if the StorageClass allows that. A volume never shrinks."
@@ -1625,12 +1653,12 @@ spec:
                             annotations:
                               additionalProperties:
                                 type: string
-                              description: The pods get these annotations.
+                              description: The objects get these annotations.
                               type: object
                             labels:
                               additionalProperties:
                                 type: string
-                              description: The pods get these labels. The operator's own labels take precedence.
+                              description: The objects get these labels. The operator's own labels take precedence.
                               type: object
                           type: object
                         nodeSelector:
@@ -2438,12 +2466,12 @@ spec:
                           annotations:
                             additionalProperties:
                               type: string
-                            description: The pods get these annotations.
+                            description: The objects get these annotations.
                             type: object
                           labels:
                             additionalProperties:
                               type: string
-                            description: The pods get these labels. The operator's own labels take precedence.
+                            description: The objects get these labels. The operator's own labels take precedence.
                             type: object
                         type: object
                       nodeSelector:
@@ -2766,6 +2794,8 @@ spec:
               message: "spec.links cannot be set together with spec.restoreFrom, since restored keys would return in all linked stores: remove restoreFrom after the restore"
               rule: '!has(self.restoreFrom) || !has(self.links)'
           status:
+            default:
+              observedGeneration: -1
             description: status is the state of the store that the operator observed last.
             properties:
               backup:

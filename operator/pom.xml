@@ -14,7 +14,7 @@
     <cel.version>0.14.0</cel.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <maven.test.skip>false</maven.test.skip>
-    <josdk.version>5.3.2</josdk.version>
+    <josdk.version>5.5.0</josdk.version>
   </properties>
   <dependencies>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-ring</artifactId></dependency>

@@ -5,10 +5,18 @@ image:
   registry: ""
   # All images have this tag. If it is empty, the chart's version is used.
   tag: ""
+  # A digest pins an image, such as {operator: "sha256:...", node: "sha256:...", cli: "sha256:..."}.
+  digests: {}
   pullPolicy: IfNotPresent
   # The operator's own image is pulled with these Secrets, written as [{name: ...}]. Nodes use template.imagePullSecrets
   # of their pool, or else the Secrets of their ServiceAccount.
   pullSecrets: []
+
+# All objects of the chart get these labels, and so do the operator's pods. A store has its own spec.commonMetadata.
+commonLabels: {}
+# The operator's pods get these labels and annotations.
+podLabels: {}
+podAnnotations: {}
 
 # This many operator pods run. One is the leader, and the others stand by. Stores keep serving without an operator.
 replicas: 1

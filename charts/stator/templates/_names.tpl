@@ -1,4 +1,12 @@
 {{- define "stator.labels" -}}
+{{ merge (include "stator.ownLabels" . | fromYaml) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "stator.podLabels" -}}
+{{ merge (include "stator.selector" . | fromYaml) (.Values.podLabels | default dict) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "stator.ownLabels" -}}
 app.kubernetes.io/name: stator
 app.kubernetes.io/component: operator
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
@@ -21,6 +29,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- /* Of (dict "root" $ "name" "stator-node"), the image's full name. A tag cannot have a "+". */ -}}
 {{- define "stator.image" -}}
 {{- with .root.Values.image.registry }}{{ . }}/{{ end }}{{ .name }}:{{ .root.Values.image.tag | default .root.Chart.AppVersion | replace "+" "_" }}
+{{- with get (.root.Values.image.digests | default dict) (trimPrefix "stator-" .name) }}@{{ . }}{{ end }}
 {{- end }}
 
 {{- /* Of objects without a namespace, so that two releases do not share them. */ -}}
@@ -29,8 +38,5 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
 {{- define "stator.monitoringLabels" -}}
-{{- include "stator.labels" . }}
-{{- with .Values.monitoring.labels }}
-{{ toYaml . }}
-{{- end }}
+{{ merge (dict) (.Values.monitoring.labels | default dict) (include "stator.labels" . | fromYaml) | toYaml }}
 {{- end }}

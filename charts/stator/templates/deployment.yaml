@@ -13,9 +13,9 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "stator.selector" . | nindent 8 }}
-      annotations: # otherwise the cluster autoscaler would never remove the pod's host
-        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
+        {{- include "stator.podLabels" . | nindent 8 }}
+      annotations: # without the one for tmp, the cluster autoscaler would never remove the pod's host
+        {{- merge (dict) (.Values.podAnnotations | default dict) (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp") | toYaml | nindent 8 }}
     spec:
       serviceAccountName: stator-operator
       automountServiceAccountToken: true

@@ -35,6 +35,7 @@ spec:
   selector:
     app.kubernetes.io/component: "node"
     app.kubernetes.io/instance: "cart"
+    app.kubernetes.io/managed-by: "stator-operator"
     app.kubernetes.io/name: "stator"
   type: "ClusterIP"
 ---
@@ -130,6 +131,7 @@ spec:
       annotations:
         stator.dev/template: "e6f240a3ab9a43ed"
         stator.dev/asked: "0c4587d46b7a80c0"
+        stator.dev/common: "d42f10527062a870"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"
@@ -323,6 +325,7 @@ spec:
       annotations:
         stator.dev/settings: "factor=3 readQuorum=2 writeQuorum=2 quorum=Sloppy partitions=1024\
           \ conflictResolution=Siblings durability=Fsync"
+        stator.dev/asked-size: "10737418240"
       labels:
         app.kubernetes.io/component: "node"
         app.kubernetes.io/instance: "cart"

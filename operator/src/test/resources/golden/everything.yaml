@@ -35,6 +35,7 @@ spec:
   selector:
     app.kubernetes.io/component: "node"
     app.kubernetes.io/instance: "cart"
+    app.kubernetes.io/managed-by: "stator-operator"
     app.kubernetes.io/name: "stator"
   type: "ClusterIP"
 ---
@@ -194,6 +195,7 @@ spec:
         stator.dev/restart: "monday"
         stator.dev/template: "d2aca69fae58e119"
         stator.dev/asked: "e736d8eec47e2e54"
+        stator.dev/common: "3c36208c531e45d3"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"
@@ -414,6 +416,7 @@ spec:
       annotations:
         stator.dev/settings: "factor=5 readQuorum=1 writeQuorum=3 quorum=Strict partitions=64\
           \ conflictResolution=Siblings durability=Fsync"
+        stator.dev/asked-size: "21474836480"
       labels:
         app.kubernetes.io/component: "node"
         app.kubernetes.io/instance: "cart"
@@ -468,6 +471,7 @@ spec:
         stator.dev/restart: "monday"
         stator.dev/template: "ad9e43cd28ab234e"
         stator.dev/asked: "6c5ce6cfc7964d8f"
+        stator.dev/common: "3c36208c531e45d3"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"
@@ -663,6 +667,7 @@ spec:
       annotations:
         stator.dev/settings: "factor=5 readQuorum=1 writeQuorum=3 quorum=Strict partitions=64\
           \ conflictResolution=Siblings durability=Fsync"
+        stator.dev/asked-size: "10737418240"
       labels:
         app.kubernetes.io/component: "node"
         app.kubernetes.io/instance: "cart"

@@ -37,31 +37,7 @@ import org.slf4j.LoggerFactory;
  * then kubelet starts it again. If it cannot read a namespace at its start, it retries, and serves the others
  * meanwhile.
  *
- * <p>It needs these rights and no more (namespaced kinds: in the namespaces of stores):
- *
- * <pre>
- * stator.dev             keyvaluestores            get list watch patch
- * stator.dev             keyvaluestores/status     get update
- * ""                     pods                      get list watch
- * ""                     pods/eviction             create
- * ""                     persistentvolumeclaims    get list watch update patch delete
- * ""                     namespaces                get
- * ""                     services configmaps secrets    get list watch create update delete
- * ""                     events                    get list create update
- * apps                   statefulsets              get list watch create update delete
- * policy                 poddisruptionbudgets      get list watch create update delete
- * batch                  cronjobs                  get create update delete
- * batch                  jobs                      get list create patch delete
- * networking.k8s.io      networkpolicies           get create update delete
- * cert-manager.io        certificates              get create update delete
- * ""                     nodes                     get           (cluster-wide)
- * storage.k8s.io         storageclasses            get           (cluster-wide)
- * coordination.k8s.io    leases                    get create update
- * coordination.k8s.io    leases                    get create update patch     (its own namespace)
- * </pre>
- *
- * Some API servers let a client change the owners of an object only if it may delete the object. Owner references with
- * {@code blockOwnerDeletion} need {@code keyvaluestores/finalizers update} where the API server checks them.
+ * <p>The chart's {@code rbac.yaml} lists the rights that it needs, with their reasons.
  */
 public final class OperatorMain {
     private static final Logger log = LoggerFactory.getLogger(OperatorMain.class);
@@ -98,9 +74,9 @@ public final class OperatorMain {
         DefaultExports.register(CollectorRegistry.defaultRegistry);
         KubernetesClient client = new KubernetesClientBuilder()
                 .withKubernetesSerialization(serialization())
-                .withConfig(new ConfigBuilder()
+                .withConfig(ProxySettings.normalised(new ConfigBuilder()
                         .withRequestRetryBackoffLimit(REQUEST_RETRIES)
-                        .build())
+                        .build()))
                 .build();
         PodNodes nodes = new PodNodes(Names.ADMIN, Names.INTERNODE);
         Optional<Leadership> leadership =

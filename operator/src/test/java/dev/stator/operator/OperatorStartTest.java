@@ -3,6 +3,7 @@ package dev.stator.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.admin.PodNodes;
+import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.Eventually;
@@ -68,6 +69,24 @@ class OperatorStartTest {
         awaitStatus();
         awaitReady(new OperatorHealth(operator));
         assertThat(new OperatorHealth(operator).isHealthy()).isTrue();
+    }
+
+    @Test
+    void storeThatReplacesADeletedOneGetsItsPasses() throws Exception {
+        cluster.apply(FakeCluster.CART);
+        operator("shop").start();
+
+        for (int round = 0; round < 5; round++) {
+            awaitStatus();
+            cluster.api().resource(cluster.store()).delete();
+            cluster.apply(FakeCluster.CART);
+        }
+
+        awaitStatus();
+        KeyValueStore store = cluster.store();
+        store.setStatus(null);
+        cluster.api().resource(store).updateStatus(); // causes no event, so only a planned pass writes it again
+        awaitStatus();
     }
 
     @Test

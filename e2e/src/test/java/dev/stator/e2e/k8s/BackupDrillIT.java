@@ -53,7 +53,7 @@ class BackupDrillIT {
         KubernetesStore original = KubernetesStore.applied(before, ORIGINAL, installed.clientImage());
         installed.machine().load(Images.command());
         Bucket bucket = Bucket.start(installed, "bucket");
-        writeSecret(before, bucket, Bucket.SECRET_KEY);
+        bucket.writeSecret(before, Bucket.SECRET_KEY);
         original.awaitReady();
         before.awaitObject("cronjob/cart-backup");
 
@@ -65,7 +65,7 @@ class BackupDrillIT {
         installed.deleteNamespaces("before");
 
         Kubectl after = installed.openNamespace("after");
-        writeSecret(after, bucket, Bucket.SECRET_KEY);
+        bucket.writeSecret(after, Bucket.SECRET_KEY);
         KubernetesStore restored = KubernetesStore.applied(after, OTHER_SHAPE, installed.clientImage());
         assertThat(follow(after, Readme.ofBackups(RESTORE).get(1))).contains("Succeeded");
         restored.awaitReady();
@@ -89,7 +89,7 @@ class BackupDrillIT {
         wrongCredentialsShowInTheStatus(original, bucket);
         String unfinished = jobThatIsEndedLeavesItsBackupToTheNext(lost);
 
-        writeSecret(lost, bucket, Bucket.SECRET_KEY);
+        bucket.writeSecret(lost, Bucket.SECRET_KEY);
         Load load = Load.paced(original.client(), "drill");
         Load.Result acknowledged = load.awaitMore();
         follow(lost, Readme.ofBackups("Back up now").get(0));
@@ -107,7 +107,7 @@ class BackupDrillIT {
         installed.deleteNamespaces("lost");
 
         Kubectl rescue = installed.openNamespace("rescue");
-        writeSecret(rescue, bucket, Bucket.SECRET_KEY);
+        bucket.writeSecret(rescue, Bucket.SECRET_KEY);
         shortPartKeepsReadyFalseUntilItIsRepaired(rescue, bucket, "cart/" + name);
         KubernetesStore restored = KubernetesStore.ready(rescue, OTHER_SHAPE, installed.clientImage());
         load.assertReadable(acknowledged, restored.client());
@@ -126,7 +126,7 @@ class BackupDrillIT {
         kubectl.run("create", "job", "--from=cronjob/cart-backup", "refused");
         await(kubectl, "/status/backup/lastFailure/message", "secret \"s3\" not found");
 
-        writeSecret(kubectl, bucket, "wrong");
+        bucket.writeSecret(kubectl, "wrong");
         await(kubectl, "/status/backup/lastFailure/message", "refuses the credentials");
 
         store.awaitReady(); // failed backups do not change this condition
@@ -187,12 +187,6 @@ class BackupDrillIT {
                   networkPolicy:
                     clients: [{podSelector: {matchExpressions: [{key: job-name, operator: DoesNotExist}]}}]
                 """.formatted(nodes, factor, quorum, partitions, KubernetesStore.QUICK_START) + fields.indent(2);
-    }
-
-    private static void writeSecret(Kubectl kubectl, Bucket bucket, String secretKey) {
-        String create = Readme.ofBackups(SET_UP).get(0).strip();
-        kubectl.script(bucket.variables(secretKey) + create + " --from-literal=AWS_EC2_METADATA_DISABLED=true"
-                + " --from-literal=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
     }
 
     /** Runs commands of the page. */

@@ -58,8 +58,7 @@ final class Bucket {
 
     static Bucket start(Installation installed, String namespace) {
         Kubectl kubectl = installed.openNamespace(namespace);
-        String withGlibc =
-                installed.operatorPods().get(0).at("/spec/containers/0/image").asText();
+        String withGlibc = installed.operatorImage();
         kubectl.apply(SERVER.formatted(withGlibc, SECRET_KEY, installed.clientImage()));
         installed.machine().copy(SeaweedFs.program());
         kubectl.script("""
@@ -73,8 +72,15 @@ final class Bucket {
         return bucket;
     }
 
+    /** Creates the Secret of the manual in a store's namespace. */
+    void writeSecret(Kubectl store, String secretKey) {
+        String create = Readme.ofBackups("Set up backups").get(0).strip();
+        store.script(variables(secretKey) + create + " --from-literal=AWS_EC2_METADATA_DISABLED=true"
+                + " --from-literal=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
+    }
+
     /** Returns the commands that set the variables of the manual. */
-    String variables(String secretKey) {
+    private String variables(String secretKey) {
         return """
                 AWS_ACCESS_KEY_ID=tester AWS_SECRET_ACCESS_KEY=%s AWS_REGION=us-east-1
                 AWS_ENDPOINT_URL=http://s3.%s.svc:8333

@@ -32,7 +32,7 @@ final class Installation implements AutoCloseable {
             """;
 
     private static final Path CHART = Path.of("..", "charts", "stator");
-    private static final String FIRST_VERSION = "0.1.0-SNAPSHOT";
+    static final String FIRST_VERSION = "0.1.0-SNAPSHOT";
     private static final String SMALL_MANIFEST = """
             apiVersion: stator.dev/v1alpha1
             kind: KeyValueStore
@@ -76,6 +76,17 @@ final class Installation implements AutoCloseable {
             Installation installed = new Installation(machine, clientImage(machine));
             installed.openNamespace("shop");
             return installed;
+        } catch (RuntimeException | Error e) {
+            machine.close();
+            throw e;
+        }
+    }
+
+    /** Loads the images, and leaves the installation to the test. */
+    static Installation withoutOperator(Machine machine) {
+        try {
+            Images.built().forEach(machine::load);
+            return new Installation(machine, clientImage(machine));
         } catch (RuntimeException | Error e) {
             machine.close();
             throw e;
@@ -164,6 +175,11 @@ final class Installation implements AutoCloseable {
 
     List<JsonNode> operatorPods() {
         return operator().list("pod", "app.kubernetes.io/component=operator");
+    }
+
+    String operatorImage() {
+        return operator()
+                .run("get", "deployment/stator-operator", "-o", "jsonpath={.spec.template.spec.containers[0].image}");
     }
 
     String clientImage() {

@@ -19,7 +19,7 @@ import org.testcontainers.utility.MountableFile;
  * public image.
  */
 final class K3sMachine implements Machine {
-    private static final String PUBLIC_IMAGE = "rancher/k3s:v1.33.4-k3s1";
+    private static final String PUBLIC_IMAGE = "rancher/k3s:v1.36.3-k3s1";
     private static final String DIRECTORY = "/tmp/";
     static final Duration START_MAX = Duration.ofMinutes(5);
 

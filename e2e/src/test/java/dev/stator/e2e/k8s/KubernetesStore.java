@@ -227,7 +227,10 @@ final class KubernetesStore {
     Map<String, Start> starts() {
         Map<String, Start> starts = new TreeMap<>();
         for (JsonNode pod : objects("pod")) {
-            int restarts = pod.at("/status/containerStatuses/0/restartCount").asInt();
+            int restarts = pod.at("/status/containerStatuses")
+                    .valueStream()
+                    .mapToInt(container -> container.path("restartCount").asInt())
+                    .sum();
             starts.put(
                     pod.at("/metadata/name").asText(),
                     new Start(pod.at("/metadata/uid").asText(), restarts));

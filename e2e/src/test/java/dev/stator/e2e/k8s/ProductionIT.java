@@ -3,53 +3,113 @@ package dev.stator.e2e.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.stator.testkit.Eventually;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Applies the production manifest of docs/SIZING.md. */
+/** Applies the production manifest under the {@link CompanyPolicies}. {@link PlatformIT} is the long form. */
 @OnKubernetes
 class ProductionIT {
-    private static final Path MANIFEST = Path.of("..", "docs", "examples", "production.yaml");
-    private static final String NAMESPACE = "production";
-
-    @AfterEach
-    void removeNamespace(Installation installed) {
-        installed.deleteNamespaces(NAMESPACE);
-    }
-
     @Test
-    void manifestIsValidAndItsStoreServesWithItsMemoryLimit(Installation installed) throws IOException {
-        Kubectl kubectl = installed.openNamespace(NAMESPACE);
-        String manifest = Files.readString(MANIFEST);
+    void storeServesBesideAWebhookAndOpensEachPortOnlyAsTheManualSays(Installation installed, @TempDir Path directory) {
+        CompanyPolicies company = CompanyPolicies.start(installed, installed.operatorImage(), directory);
+        try {
+            Kubectl kubectl = company.openNamespace("production");
+            Output unchanged =
+                    kubectl.attemptWith("apply", Production.manifest(), "--dry-run=server", "--validate=strict");
+            assertThat(unchanged.orFail()).contains("created");
 
-        Output unchanged = kubectl.attemptWith("apply", manifest, "--dry-run=server", "--validate=strict");
-        KubernetesStore store = KubernetesStore.ready(kubectl, forOneSmallHost(manifest), installed.clientImage());
-        store.client().put("breakfast", "milk");
+            KubernetesStore store =
+                    KubernetesStore.ready(kubectl, Production.forOneSmallHost(), installed.clientImage());
 
-        assertThat(unchanged.orFail()).contains("created");
-        assertThat(store.client().get("breakfast")).isEqualTo("milk");
-        assertThat(kubectl.list("pod", spreadSelector(kubectl))).hasSize(6);
-        assertThat(kubectl.json("pod/cart-std-0")
-                        .at("/spec/containers/0/resources/limits/memory")
-                        .asText())
-                .isEqualTo("24Gi");
-        assertThat(kubectl.json("pvc/data-cart-std-0")
-                        .at("/spec/resources/requests/storage")
-                        .asText())
-                .isEqualTo("500Gi");
-        kubectl.run("get", "cronjob/cart-backup", "networkpolicy/cart");
+            store.client().put("breakfast", "milk");
+            assertThat(store.client().get("breakfast")).isEqualTo("milk");
+            assertThat(kubectl.list("pod", spreadSelector(kubectl))).hasSize(6);
+            assertThat(kubectl.json("pod/cart-std-0")
+                            .at("/spec/containers/1/resources/limits/memory")
+                            .asText())
+                    .isEqualTo("24Gi");
+            assertThat(kubectl.json("pvc/data-cart-std-0")
+                            .at("/spec/resources/requests/storage")
+                            .asText())
+                    .isEqualTo("4Gi");
+            kubectl.run("get", "cronjob/cart-backup");
+            portsAreOpenAsTheManualSays(installed, kubectl);
+            passAtRestWritesNothing(company, store);
+            refusedEditDeletesNothing(store);
+        } finally {
+            installed.deleteNamespaces("production", "stranger");
+            company.remove();
+        }
     }
 
-    /** Lets the pods fit a host without zones. No backup begins, since the test has no bucket. */
-    private static String forOneSmallHost(String manifest) {
-        return manifest.replace("requests: {cpu: 4, memory: 24Gi}", "requests: {cpu: 25m, memory: 256Mi}")
-                .replaceFirst("storageClassName: .*", "")
-                .replace("    template:\n", "    template:\n      " + KubernetesStore.QUICK_START + "\n")
-                .replace("DoNotSchedule", "ScheduleAnyway")
-                .replace("0 3 * * *", "0 3 29 2 *");
+    private static void portsAreOpenAsTheManualSays(Installation installed, Kubectl kubectl) {
+        Kubectl stranger = installed.openNamespace("stranger");
+        stranger.apply(Readme.clientManifest(installed.clientImage()).replace("cart-ca}", "cart-ca, optional: true}"));
+        stranger.run("wait", "pod/client", "--for=condition=Ready", Kubectl.TIMEOUT);
+        String node = kubectl.json("pod/cart-std-0").at("/status/podIP").asText();
+        String webhook = new Kubectl(installed.machine(), "company")
+                .json("pod/webhook")
+                .at("/status/podIP")
+                .asText();
+
+        Eventually.byKubectl("the ports of the manual").untilAsserted(() -> {
+            assertThat(openPorts(kubectl, "client", node)).containsExactly(8443, 9090);
+            assertThat(openPorts(stranger, "client", node)).containsExactly(9090);
+            assertThat(openPorts(kubectl, "cart-std-1", node)).containsExactly(7000);
+            assertThat(openPorts(stranger, "client", webhook)).containsExactly(8443);
+            assertThat(openPorts(kubectl, "cart-std-1", webhook))
+                    .as("egress of a node with a patch")
+                    .isEmpty();
+        });
+    }
+
+    /** The first container of each pod has curl. Without a connection, its time to connect is zero. */
+    private static List<Integer> openPorts(Kubectl kubectl, String pod, String address) {
+        return Stream.of(7000, 7001, 8443, 9090)
+                .filter(port -> !kubectl.run(
+                                "exec",
+                                pod,
+                                "--",
+                                "sh",
+                                "-c",
+                                "curl -sk -o /dev/null -m 3 -w '%{time_connect}' https://" + address + ":" + port
+                                        + " || true")
+                        .matches("0[.,]?0*"))
+                .toList();
+    }
+
+    private static void passAtRestWritesNothing(CompanyPolicies company, KubernetesStore store) {
+        Kubectl kubectl = store.kubectl();
+        store.awaitCondition("Progressing", "reason", "AtRest");
+        List<String> writes = company.writesOfTheOperator(kubectl);
+
+        store.patch("{replaceLostDisksAfter: 2m}"); // no object depends on it, and the status shows the pass
+        store.awaitCondition("Progressing", "reason", "AtRest");
+        assertThat(company.writesOfTheOperator(kubectl)).isNotEmpty().isEqualTo(writes);
+
+        company.setDown(kubectl, true);
+        store.patch("{replaceLostDisksAfter: 3m}");
+        store.awaitCondition("Degraded", "status", "False");
+        company.setDown(kubectl, false);
+    }
+
+    private static void refusedEditDeletesNothing(KubernetesStore store) {
+        Kubectl kubectl = store.kubectl();
+        JsonNode set = kubectl.json("statefulset/cart-std").at("/metadata/uid");
+        Map<String, KubernetesStore.Start> starts = store.starts();
+
+        kubectl.apply(Production.forOneSmallHost()
+                .replace("size: 1Gi", "size: 8Gi")
+                .replace("    template:\n", "    template:\n      metadata: {labels: {forbidden: 'yes'}}\n"));
+        store.awaitMessage("Degraded", "RefusedByKubernetes", "the label forbidden");
+
+        assertThat(kubectl.json("statefulset/cart-std").at("/metadata/uid")).isEqualTo(set);
+        assertThat(store.starts()).isEqualTo(starts);
     }
 
     private static String spreadSelector(Kubectl kubectl) {

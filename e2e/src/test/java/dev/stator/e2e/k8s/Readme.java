@@ -49,7 +49,16 @@ final class Readme {
 
     /** Returns the scripts and examples under a heading of the page on backups, in order. */
     static List<String> ofBackups(String heading) {
-        String text = read(BACKUPS);
+        return blocks(BACKUPS, heading);
+    }
+
+    /** Does the same for the page on Helm, policies and webhooks. */
+    static List<String> ofPlatform(String heading) {
+        return blocks(Path.of("..", "docs", "PLATFORM.md"), heading);
+    }
+
+    private static List<String> blocks(Path page, String heading) {
+        String text = read(page);
         String section = text.substring(text.indexOf("## " + heading + "\n")).split("\n## ", -1)[0];
         return Pattern.compile("(?s)```\\w+\n(.*?)```")
                 .matcher(section)

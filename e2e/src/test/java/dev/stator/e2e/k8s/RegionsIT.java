@@ -65,11 +65,7 @@ class RegionsIT {
             KubernetesStore old, KubernetesStore fresh) {
         Load load = Load.paced(old.client(), "moved");
 
-        name(old, fresh);
-        name(fresh, old);
-        copySecret(old.kubectl(), fresh.kubectl());
-        copySecret(fresh.kubectl(), old.kubectl());
-        awaitInStep(old, fresh);
+        link(old, fresh);
         assertThat(fresh.client().get("moved-1"))
                 .as("a write from before the link")
                 .isEqualTo("1");
@@ -109,6 +105,15 @@ class RegionsIT {
 
         Eventually.byKubectl("the write of the restored store")
                 .untilAsserted(() -> assertThat(other.client().get("drill")).isEqualTo("tea"));
+    }
+
+    /** Links the stores of two namespaces, and waits until they are in step. */
+    static void link(KubernetesStore one, KubernetesStore other) {
+        name(one, other);
+        name(other, one);
+        copySecret(one.kubectl(), other.kubectl());
+        copySecret(other.kubectl(), one.kubectl());
+        awaitInStep(one, other);
     }
 
     private static void name(KubernetesStore in, KubernetesStore other) {

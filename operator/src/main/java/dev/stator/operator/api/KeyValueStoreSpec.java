@@ -150,7 +150,12 @@ public record KeyValueStoreSpec(
                 "image is the container image of the nodes. The default is the image of the operator's own version.")
         @Size(min = 1, max = 1024)
         @Nullable
-        String image) {
+        String image,
+
+        @JsonPropertyDescription("commonMetadata adds labels and annotations to all objects of the store, including its"
+                + " pods, claims and Jobs. A change restarts the nodes.")
+        @Nullable
+        ObjectMetadata commonMetadata) {
 
     public KeyValueStoreSpec {
         nodePools = List.copyOf(nodePools);

@@ -44,7 +44,18 @@ public record NodeResources(
                                 || !String.valueOf(entry.getValue()).matches(Rules.QUANTITY_PATTERN))
                         .map(entry -> field.getKey() + "." + entry.getKey() + " is " + entry.getValue()
                                 + ", which is not a quantity such as 500m or 2Gi"))
-                .findFirst();
+                .findFirst()
+                .or(this::tinyMemoryLimit);
+    }
+
+    /** No container starts with such a limit, and its pod does not say why. */
+    private Optional<String> tinyMemoryLimit() {
+        return Optional.ofNullable(limits.get("memory"))
+                .filter(limit -> limit.compareTo(new Quantity("1Mi")) < 0
+                        && limit.getNumericalAmount().signum() > 0)
+                .map(limit -> "limits.memory is " + limit + ", which is "
+                        + limit.getNumericalAmount().stripTrailingZeros().toPlainString()
+                        + " bytes: mebibytes are written as in 700Mi");
     }
 
     /** Reads also what is no amount. Otherwise one such resource would keep the operator from reading all others. */

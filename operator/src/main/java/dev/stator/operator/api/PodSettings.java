@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record PodSettings(
         @JsonPropertyDescription("metadata adds labels and annotations to the pods.") @Nullable
-        Metadata metadata,
+        ObjectMetadata metadata,
 
         @JsonPropertyDescription("The pods run only on Kubernetes nodes with these labels.")
         Map<String, String> nodeSelector,
@@ -69,20 +69,5 @@ public record PodSettings(
         topologySpreadConstraints =
                 topologySpreadConstraints == null ? List.of() : List.copyOf(topologySpreadConstraints);
         imagePullSecrets = imagePullSecrets == null ? List.of() : List.copyOf(imagePullSecrets);
-    }
-
-    /** Labels and annotations that the pods get besides the operator's own. */
-    @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    public record Metadata(
-            @JsonPropertyDescription("The pods get these labels. The operator's own labels take precedence.")
-            Map<String, String> labels,
-
-            @JsonPropertyDescription("The pods get these annotations.")
-            Map<String, String> annotations) {
-
-        public Metadata {
-            labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
-            annotations = annotations == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(annotations));
-        }
     }
 }

@@ -41,4 +41,10 @@ public record Storage(
                 "If allowSmallerSize is true, size may decrease, to revert a size that the volumes cannot"
                         + " reach. Existing volumes keep their size.")
         @Nullable
-        Boolean allowSmallerSize) {}
+        Boolean allowSmallerSize,
+
+        @JsonPropertyDescription(
+                "metadata adds labels and annotations to the pool's PersistentVolumeClaims. Existing claims"
+                        + " keep those that you remove.")
+        @Nullable
+        ObjectMetadata metadata) {}

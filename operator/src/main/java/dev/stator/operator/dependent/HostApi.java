@@ -36,9 +36,15 @@ public final class HostApi {
     private static final String HOST = "kubernetes.io/hostname";
     private static final String NAME = "metadata.name";
 
-    /** The keys by which local volumes name their host: those of Kubernetes, TopoLVM and OpenEBS. */
-    private static final Set<String> OF_ONE_HOST =
-            Set.of(HOST, NAME, "topology.topolvm.io/node", "openebs.io/nodename", "openebs.io/nodeid");
+    /** The keys by which local volumes name their host: those of Kubernetes, TopoLVM, OpenEBS and Azure. */
+    private static final Set<String> OF_ONE_HOST = Set.of(
+            HOST,
+            NAME,
+            "topology.topolvm.io/node",
+            "topology.topolvm.cybozu.com/node",
+            "topology.localdisk.csi.acstor.io/node",
+            "openebs.io/nodename",
+            "openebs.io/nodeid");
 
     /** The taints by which autoscalers cordon a host. */
     private static final Set<String> BEING_REMOVED = Set.of("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted");

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -67,9 +66,9 @@ public final class Installation {
                 client.resource(ours).update();
             }
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+            if (!Refusals.isCauseOf(e)) {
                 throw e;
-            } // else the rights are those of an older operator, or the namespace is being deleted
+            } // else the rights are those of an older operator, the namespace is being deleted, or a policy objects
         }
         renewed.put(namespace, now);
         return Optional.empty();

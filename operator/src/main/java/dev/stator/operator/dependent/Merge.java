@@ -2,22 +2,26 @@ package dev.stator.operator.dependent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.stator.operator.desired.Digest;
 import dev.stator.operator.desired.Names;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Decides whether an object is as wanted, and builds its new version (pure). An object is as wanted if it has all
  * wanted fields; additions of the API server and of others do not count. The object also carries a digest of the wanted
- * fields, which shows when a field is removed.
+ * fields, which shows when a field is removed. {@link AdmittedChanges} allows for the changes of admission webhooks.
  */
 final class Merge {
     /** Fields that can be set only once, and keep their value. */
@@ -29,43 +33,63 @@ final class Merge {
     /** Fields of a Service that only the operator or a person sets. They are removed once they are not wanted. */
     private static final List<String> OF_SERVICES = List.of("loadBalancerSourceRanges", "externalTrafficPolicy");
 
+    /** The annotations that name the labels and the annotations which the operator removes once they are not wanted. */
+    private static final Map<String, String> OWN_KEYS =
+            Map.of("labels", Names.LABELLED, "annotations", Names.ANNOTATED);
+
     private static final Set<String> AMOUNTS = Set.of("limits", "requests", "emptyDir");
 
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     private Merge() {}
 
-    static boolean isAsWanted(HasMetadata live, HasMetadata wanted) {
-        return isOfThisWish(live, wanted) && says(json(live), json(wanted), "");
+    /** Returns the values of {@code live} that are not as wanted, by their paths. */
+    static SortedMap<String, JsonNode> differences(HasMetadata live, HasMetadata wanted) {
+        SortedMap<String, JsonNode> differences = new TreeMap<>();
+        compare(json(live), json(wanted), "", "", differences);
+        if (!isOfThisWish(live, wanted) && !isCopy(live, wanted)) {
+            differences.put(Names.WANTED, TextNode.valueOf(annotation(live, Names.WANTED)));
+        }
+        return differences;
     }
 
     /** Returns whether the operator's last version of the object had the same wanted fields. */
     static boolean isOfThisWish(HasMetadata live, HasMetadata wanted) {
-        Map<String, String> annotations = live.getMetadata().getAnnotations();
-        return annotations != null && Digest.of(wanted).equals(annotations.get(Names.WANTED));
+        return Digest.of(wanted).equals(annotation(live, Names.WANTED));
     }
 
-    private static boolean says(JsonNode live, JsonNode wanted, String field) {
-        if (wanted.isObject()) {
-            for (Map.Entry<String, JsonNode> entry : wanted.properties()) {
-                boolean isSkipped = SET_ONCE.contains(entry.getKey()) || isEmpty(entry.getValue());
-                String inner = AMOUNTS.contains(field) ? field : entry.getKey();
-                if (!isSkipped
-                        && !(live.has(entry.getKey()) && says(live.get(entry.getKey()), entry.getValue(), inner))) {
-                    return false;
+    /**
+     * The StatefulSet of a pool that is leaving is wanted as it was read. Its digest changes with each change of a
+     * webhook, which is no reason to write it again.
+     */
+    private static boolean isCopy(HasMetadata live, HasMetadata wanted) {
+        return live instanceof StatefulSet set
+                && set.getSpec().equals(((StatefulSet) wanted).getSpec())
+                && !annotation(live, Names.WANTED).isEmpty()
+                && OWN_KEYS.values().stream()
+                        .allMatch(keys -> annotation(live, keys).equals(annotation(stamped(wanted), keys)));
+    }
+
+    private static String annotation(HasMetadata object, String name) {
+        return StoreApi.entry(object.getMetadata().getAnnotations(), name).orElse("");
+    }
+
+    private static void compare(
+            JsonNode live, JsonNode wanted, String path, String field, Map<String, JsonNode> differences) {
+        if (wanted.isObject() && live.isObject()) {
+            wanted.forEachEntry((name, value) -> {
+                if (!SET_ONCE.contains(name) && !isEmpty(value)) {
+                    String inner = AMOUNTS.contains(field) ? field : name;
+                    compare(live.path(name), value, path + "/" + name, inner, differences);
                 }
-            }
-            return true;
-        }
-        if (wanted.isArray()) {
+            });
+        } else if (wanted.isArray() && live.size() == wanted.size()) {
             for (int i = 0; i < wanted.size(); i++) {
-                if (!says(live.path(i), wanted.get(i), field)) {
-                    return false;
-                }
+                compare(live.path(i), wanted.get(i), path + "/" + i, field, differences);
             }
-            return live.size() == wanted.size();
+        } else if (!live.equals(wanted) && !(AMOUNTS.contains(field) && isSameAmount(live.asText(), wanted.asText()))) {
+            differences.put(path, live);
         }
-        return live.equals(wanted) || AMOUNTS.contains(field) && isSameAmount(live.asText(), wanted.asText());
     }
 
     /** Returns whether the API server drops this value. */
@@ -109,17 +133,23 @@ final class Merge {
         if (!annotations.isEmpty()) {
             annotations.put(Names.ANNOTATED, String.join(" ", new TreeSet<>(annotations.keySet())));
         }
+        Set<String> labels = new TreeSet<>(copy.getMetadata().getLabels().keySet());
+        labels.removeAll(Names.OWN_LABELS);
+        if (!labels.isEmpty()) {
+            annotations.put(Names.LABELLED, String.join(" ", labels));
+        }
         annotations.put(Names.WANTED, digest);
         return copy;
     }
 
-    /** Removes the operator's annotations that are not wanted, and keeps those of others. */
+    /** Removes the operator's labels and annotations that are not wanted, and keeps those of others. */
     private static void mergeMetadata(ObjectNode live, ObjectNode wanted) {
-        if (live.get("annotations") instanceof ObjectNode annotations) {
-            String ours = annotations.path(Names.ANNOTATED).asText();
-            annotations.remove(Names.ANNOTATED);
-            annotations.remove(List.of(ours.split(" ", -1)));
-        }
+        OWN_KEYS.forEach((field, keys) -> {
+            if (live.get("annotations") instanceof ObjectNode annotations && annotations.has(keys)) {
+                live.withObjectProperty(field)
+                        .remove(List.of(annotations.remove(keys).asText().split(" ", -1)));
+            }
+        });
         for (Map.Entry<String, JsonNode> entry : wanted.properties()) {
             if (entry.getValue() instanceof ObjectNode map && live.get(entry.getKey()) instanceof ObjectNode old) {
                 old.setAll(map);

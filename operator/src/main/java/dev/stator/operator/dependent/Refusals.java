@@ -3,6 +3,7 @@ package dev.stator.operator.dependent;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,20 +13,41 @@ import java.util.Set;
  * Finds the reason why Kubernetes creates no pods for a StatefulSet or a Job, or no Job for a CronJob, such as a quota
  * or a policy. Only the events of the controller have it.
  */
-final class Refusals {
+public final class Refusals {
+    private static final Set<Integer> CODES = Set.of(400, 403, 422);
     private static final String FAILED = "FailedCreate";
     private static final Set<String> OF_CREATION = Set.of(FAILED, "SuccessfulCreate");
     private static final String BEFORE_THE_CAUSE = " failed error: ";
 
     private Refusals() {}
 
+    /** Returns whether a missing right, a quota, a policy or a webhook, also a broken one, has refused a request. */
+    public static boolean isCauseOf(KubernetesClientException failure) {
+        return CODES.contains(failure.getCode())
+                || String.valueOf(failure.getMessage()).contains("webhook");
+    }
+
     static Optional<String> of(KubernetesClient client, HasMetadata owner) {
-        return newest(client.v1()
+        return newest(events(client, owner));
+    }
+
+    static Optional<String> lastWarning(KubernetesClient client, HasMetadata object) {
+        return events(client, object).stream()
+                .filter(event -> "Warning".equals(event.getType()))
+                .filter(event -> object.getMetadata()
+                        .getUid()
+                        .equals(event.getInvolvedObject().getUid()))
+                .max(Comparator.comparing(Refusals::time))
+                .map(event -> event.getReason() + ": " + event.getMessage());
+    }
+
+    private static List<Event> events(KubernetesClient client, HasMetadata object) {
+        return client.v1()
                 .events()
-                .inNamespace(owner.getMetadata().getNamespace())
-                .withField("involvedObject.uid", owner.getMetadata().getUid())
+                .inNamespace(object.getMetadata().getNamespace())
+                .withField("involvedObject.uid", object.getMetadata().getUid())
                 .list()
-                .getItems());
+                .getItems();
     }
 
     /** @param events the events of one owner; a later event of a created pod cancels earlier refusals */

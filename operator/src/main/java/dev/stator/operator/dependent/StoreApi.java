@@ -59,15 +59,21 @@ public final class StoreApi {
     private final KubernetesClient client;
     private final KeyValueStore store;
     private final Names names;
+    private final AdmittedChanges admitted;
 
     public StoreApi(KubernetesClient client, KeyValueStore store) {
         this.client = client;
         this.store = store;
         this.names = Names.of(store);
+        this.admitted = new AdmittedChanges(store);
     }
 
     public VolumeApi volumes() {
         return new VolumeApi(client, store);
+    }
+
+    public DryRuns dryRuns() {
+        return new DryRuns(client, names);
     }
 
     public HostApi hosts() {
@@ -86,7 +92,7 @@ public final class StoreApi {
      */
     public PodDisruptionBudget applyBudget(PodDisruptionBudget wanted, Optional<PodDisruptionBudget> read) {
         return (PodDisruptionBudget)
-                write(wanted, read.map(live -> Merge.isAsWanted(live, wanted) ? live : withLatestStatus(live)));
+                write(wanted, read.map(live -> admitted.isAsWanted(live, wanted) ? live : withLatestStatus(live)));
     }
 
     private PodDisruptionBudget withLatestStatus(PodDisruptionBudget read) {
@@ -194,6 +200,7 @@ public final class StoreApi {
     /** Deletes an object of the store; a conflict if the object has changed since it was read. */
     public void delete(HasMetadata object) {
         client.resource(object).lockResourceVersion().delete();
+        admitted.forget(object);
         logWrite("deleted", object);
     }
 
@@ -211,7 +218,15 @@ public final class StoreApi {
 
     /** Removes an annotation from the resource; a conflict if the resource has changed since it was read. */
     public void takeAnnotation(String name) {
-        patch("annotations", name, "null");
+        patch("annotations", name, null);
+    }
+
+    /** Records how webhooks have changed the writes so far; a conflict if the resource has changed since it was read. */
+    public void recordAdmittedChanges() {
+        String text = admitted.text();
+        if (!text.equals(AdmittedChanges.recorded(store))) {
+            patch("annotations", AdmittedChanges.ANNOTATION, text.isEmpty() ? null : text);
+        }
     }
 
     /**
@@ -219,12 +234,12 @@ public final class StoreApi {
      * was read.
      */
     public void label(String name, @Nullable String value) {
-        patch("labels", name, value == null ? "null" : "\"" + value + "\"");
+        patch("labels", name, value);
     }
 
-    private void patch(String field, String name, String value) {
+    private void patch(String field, String name, @Nullable String value) {
         String patch = "{\"metadata\":{\"resourceVersion\":\"%s\",\"%s\":{\"%s\":%s}}}"
-                .formatted(store.getMetadata().getResourceVersion(), field, name, value);
+                .formatted(store.getMetadata().getResourceVersion(), field, name, Serialization.asJson(value));
         KeyValueStore now = client.resource(store).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
         store.setMetadata(now.getMetadata()); // the next write refers to this version
     }
@@ -336,12 +351,13 @@ public final class StoreApi {
 
     /** Returns the version that the object has now; a conflict if another client has created or changed it. */
     private HasMetadata write(HasMetadata wanted, Optional<? extends HasMetadata> live) {
-        if (live.isPresent() && Merge.isAsWanted(live.get(), wanted)) {
+        if (live.isPresent() && admitted.isAsWanted(live.get(), wanted)) {
             return live.get();
         }
         HasMetadata written = live.isEmpty()
                 ? client.resource(Merge.stamped(wanted)).create()
                 : client.resource(Merge.merged(live.get(), wanted)).update();
+        admitted.note(written, wanted);
         logWrite(live.isEmpty() ? "made" : "changed", wanted);
         return written;
     }
@@ -352,8 +368,9 @@ public final class StoreApi {
     }
 
     /** Returns whether another client has set the number of pods. */
-    public static boolean isScaledByOthers(StatefulSet live, StatefulSet wanted) {
+    public boolean isScaledByOthers(StatefulSet live, StatefulSet wanted) {
         return Merge.isOfThisWish(live, wanted)
+                && !admitted.isAsWanted(live, wanted)
                 && !Objects.equals(
                         live.getSpec().getReplicas(), wanted.getSpec().getReplicas());
     }
@@ -441,7 +458,7 @@ public final class StoreApi {
                 .getItems()) {
             String name = other.getMetadata().getName();
             if (name.startsWith(names.ring() + "-") && !parts.contains(name) && controls(other)) {
-                client.resource(other).lockResourceVersion().delete();
+                delete(other);
             }
         }
     }
@@ -449,6 +466,11 @@ public final class StoreApi {
     /** Returns why Kubernetes does not create the missing pods of the StatefulSet, if its controller reports that. */
     public Optional<String> refusal(StatefulSet set) {
         return Refusals.of(client, set);
+    }
+
+    /** Returns the last warning of kubelet or a controller about a pod, as its reason and its message. */
+    public Optional<String> lastWarning(Pod pod) {
+        return Refusals.lastWarning(client, pod);
     }
 
     public void label(Pod pod, String name, String value) {

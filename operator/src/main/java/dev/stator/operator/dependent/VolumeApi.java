@@ -2,7 +2,9 @@ package dev.stator.operator.dependent;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.desired.Names;
+import dev.stator.operator.desired.StoreObjects;
 import dev.stator.operator.plan.VolumeGrowth;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.PoolSizes;
@@ -196,16 +198,45 @@ public final class VolumeApi {
                 .filter(VolumeApi::isDiskless)
                 .filter(claim -> {
                     @Nullable StatefulSet set = statefulSets.get(PoolSizes.poolOf(node(claim)));
-                    return set == null ? !hasPod(node(claim)) : !isMadeBy(set, claim);
+                    return set == null ? !hasPod(node(claim)) : isOfEarlierSize(claim, template(set));
                 })
                 .toList();
         diskless.forEach(claim -> client.resource(claim).lockResourceVersion().delete());
         return !diskless.isEmpty();
     }
 
-    /** Returns whether two StatefulSets make volumes of the same size. */
-    public static boolean areVolumesAlike(StatefulSet one, StatefulSet other) {
-        return one.getSpec().getVolumeClaimTemplates().stream().allMatch(claim -> isMadeBy(other, claim));
+    /** Returns whether two StatefulSets were asked for volumes of the same size. */
+    public static boolean haveSameSize(StatefulSet one, StatefulSet other) {
+        return askedSize(template(one)) == askedSize(template(other));
+    }
+
+    /** Returns whether two StatefulSets were asked for volumes with the same labels and annotations. */
+    public static boolean haveSameMetadata(StatefulSet one, StatefulSet other) {
+        return annotation(template(one), Names.ASKED).equals(annotation(template(other), Names.ASKED));
+    }
+
+    private static PersistentVolumeClaim template(StatefulSet set) {
+        return set.getSpec().getVolumeClaimTemplates().stream()
+                .filter(claim -> claim.getMetadata().getName().equals(Names.VOLUME))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Optional<String> annotation(PersistentVolumeClaim claim, String name) {
+        return StoreApi.entry(claim.getMetadata().getAnnotations(), name);
+    }
+
+    /** Adds the user's labels and annotations to the claims that were made with others. It removes none. */
+    public void addMetadata(List<PersistentVolumeClaim> claims) {
+        for (NodePool pool : store.getSpec().nodePools()) {
+            ObjectMetadata wanted = StoreObjects.ofVolumes(store, pool);
+            Optional<String> digest = StoreApi.entry(wanted.annotations(), Names.ASKED);
+            String patch = Serialization.asJson(Map.of("metadata", wanted));
+            claims.stream()
+                    .filter(claim -> PoolSizes.poolOf(node(claim)).equals(pool.name()) && !claim.isMarkedForDeletion())
+                    .filter(claim -> digest.isPresent() && !digest.equals(annotation(claim, Names.ASKED)))
+                    .forEach(claim -> client.resource(claim).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        }
     }
 
     private boolean hasPod(String node) {
@@ -263,6 +294,7 @@ public final class VolumeApi {
                         .addToAnnotations(
                                 GROWING_SINCE,
                                 now.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .addToAnnotations(Names.ASKED_SIZE, StoreObjects.bytes(growth.size()))
                         .endMetadata()
                         .editSpec()
                         .editResources()
@@ -282,11 +314,11 @@ public final class VolumeApi {
                 StoreApi.entry(claim.getMetadata().getAnnotations(), Names.SETTINGS),
                 isLeaving,
                 status.filter(known -> "Bound".equals(known.getPhase())).isPresent(),
-                size(claim),
+                askedSize(claim),
                 bytes(status.map(known -> known.getCapacity())),
                 Optional.ofNullable(claim.getSpec().getStorageClassName())
                         .filter(storageClass -> !storageClass.isEmpty()), // "" means a volume without a class
-                status.flatMap(VolumeApi::growthError).or(() -> silence(claim, now)),
+                status.flatMap(VolumeApi::growthError).or(() -> lowered(claim)).or(() -> silence(claim, now)),
                 Optional.ofNullable(claim.getSpec().getVolumeName()),
                 StoreApi.entry(claim.getMetadata().getAnnotations(), HOST_LOST_SINCE)
                         .flatMap(Times::parse));
@@ -312,9 +344,23 @@ public final class VolumeApi {
                 && claim.getSpec().getDataSourceRef() == null;
     }
 
-    /** Returns whether the StatefulSet makes claims of this size. */
-    private static boolean isMadeBy(StatefulSet set, PersistentVolumeClaim claim) {
-        return set.getSpec().getVolumeClaimTemplates().stream().allMatch(template -> size(template) == size(claim));
+    /** The template of an older operator does not say what was asked for, so a webhook may have changed the claim. */
+    private static boolean isOfEarlierSize(PersistentVolumeClaim claim, PersistentVolumeClaim template) {
+        return annotation(template, Names.ASKED_SIZE).isPresent() && askedSize(claim) != askedSize(template);
+    }
+
+    /** Returns the size that the operator has asked for, which a webhook may have rounded. */
+    private static long askedSize(PersistentVolumeClaim claim) {
+        return annotation(claim, Names.ASKED_SIZE)
+                .filter(size -> size.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .orElseGet(() -> size(claim));
+    }
+
+    private static Optional<String> lowered(PersistentVolumeClaim claim) {
+        return Optional.of(
+                        "an admission webhook or a person has lowered the claim's request to " + size(claim) + " bytes")
+                .filter(any -> size(claim) < askedSize(claim));
     }
 
     private static long size(PersistentVolumeClaim claim) {

@@ -37,7 +37,8 @@ public final class BackupObjects {
         KeyValueStore store = template.store();
         List<String> command = new ArrayList<>(List.of("backup", "--to", backup.destination(), "--name"));
         command.addAll(unfinished.map(left -> List.of(left.name(), "--resume")).orElse(List.of(NAME)));
-        Map<String, String> annotations = new TreeMap<>();
+        Map<String, String> annotations =
+                new TreeMap<>(StoreObjects.common(store).annotations());
         unfinished.ifPresent(left -> {
             annotations.put(UnfinishedBackup.NAME, left.name());
             annotations.put(UnfinishedBackup.STARTED_AT, left.startedAt());
@@ -58,7 +59,8 @@ public final class BackupObjects {
                 .withStartingDeadlineSeconds(START_DELAY_MAX.toSeconds())
                 .withNewJobTemplate()
                 .withNewMetadata()
-                .withLabels(Names.of(store).jobLabels())
+                .addToLabels(StoreObjects.common(store).labels())
+                .addToLabels(Names.of(store).jobLabels())
                 .withAnnotations(annotations)
                 .endMetadata()
                 .withSpec(job)

@@ -3,6 +3,7 @@ package dev.stator.operator.desired;
 import dev.stator.operator.api.ClientTls;
 import dev.stator.operator.api.IssuedCertificate;
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.certificate.AlternativeName;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ public final class CertificateOrder {
                 Objects.requireNonNull(store.getSpec().tls().issuerRef(), "spec.tls.issuerRef");
         Map<String, Object> spec = new TreeMap<>();
         spec.put("secretName", names.issued());
-        spec.put("secretTemplate", Map.of("labels", names.labels())); // the operator watches Secrets with these labels
+        spec.put( // the operator watches Secrets with its labels
+                "secretTemplate", StoreObjects.common(store).with(new ObjectMetadata(names.labels(), Map.of())));
         spec.put("dnsNames", texts(serving, AlternativeName.Dns.class));
         spec.put("ipAddresses", texts(serving, AlternativeName.Ip.class));
         spec.put("usages", List.of("digital signature", "server auth"));

@@ -30,12 +30,13 @@ public final class DisruptionBudget {
 
     public static PodDisruptionBudget of(KeyValueStore store, Budget budget) {
         Names names = Names.of(store);
+        boolean hasMinimum = budget.minAvailable().isPresent();
         PodDisruptionBudget object = new PodDisruptionBudgetBuilder()
                 .withMetadata(StoreObjects.metadata(store, names.store(), names.labels()))
                 .withNewSpec()
                 .withMinAvailable(
-                        budget.isOpen() ? new IntOrString(budget.minAvailable().getAsInt()) : null)
-                .withMaxUnavailable(budget.isOpen() ? null : new IntOrString(0))
+                        hasMinimum ? new IntOrString(budget.minAvailable().getAsInt()) : null)
+                .withMaxUnavailable(hasMinimum ? null : new IntOrString(0))
                 .withUnhealthyPodEvictionPolicy("IfHealthyBudget")
                 .withNewSelector()
                 .withMatchLabels(names.selector())

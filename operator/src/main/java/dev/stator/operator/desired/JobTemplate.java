@@ -95,6 +95,8 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
     private PodTemplateSpec labelled(PodSpec pod, PodSettings own) {
         Map<String, String> labels = pools().labels();
         Map<String, String> annotations = pools().annotations();
+        StoreObjects.common(store).labels().forEach(labels::putIfAbsent);
+        StoreObjects.common(store).annotations().forEach(annotations::putIfAbsent);
         annotations.put(StoreObjects.SAFE_TO_EVICT, "tmp");
         annotations.put(DEFAULT_CONTAINER, JobRun.CONTAINER);
         Optional.ofNullable(own.metadata()).ifPresent(metadata -> {

@@ -54,6 +54,9 @@ public final class LinkObjects {
         port.setTargetPort(new IntOrString(Names.LINK));
         Service service = ClientAccess.service(
                 store, Names.of(store).link(), links.service().settings(), port, live);
+        Map<String, String> selector = Names.of(store).labels();
+        selector.remove("app.kubernetes.io/name"); // some policies refuse two Services with equal selectors
+        service.getSpec().setSelector(selector);
         if (links.service().type() == ClientService.Type.LoadBalancer) {
             service.getMetadata().getAnnotations().putIfAbsent(GLOBAL_ACCESS, "true");
         }

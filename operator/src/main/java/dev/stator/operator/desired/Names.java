@@ -3,6 +3,7 @@ package dev.stator.operator.desired;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.ring.Endpoint;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The names, labels and addresses of a store's objects. */
@@ -24,9 +25,15 @@ public record Names(String store, String namespace) {
 
     /**
      * Annotation of pods: a hash of the user's settings for them. If the template differs and this hash does not, only
-     * the operator's version asks for other pods.
+     * the operator's version asks for other pods. Volumes have it for their labels and annotations.
      */
-    static final String ASKED = "stator.dev/asked";
+    public static final String ASKED = "stator.dev/asked";
+
+    /** Annotation of volumes: the bytes that the operator has asked for, whatever a webhook has made of them. */
+    public static final String ASKED_SIZE = "stator.dev/asked-size";
+
+    /** Annotation of pods: a hash of the settings that all pools have, also one that the resource no longer names. */
+    static final String COMMON = "stator.dev/common";
 
     /** Annotation of every object: a hash of the state that the operator wants. */
     public static final String WANTED = "stator.dev/wanted";
@@ -34,7 +41,17 @@ public record Names(String store, String namespace) {
     /** Annotation of objects: the names of annotations that the operator has set. */
     public static final String ANNOTATED = "stator.dev/annotated";
 
-    static final String VOLUME = "data";
+    /** Annotation of objects: the names of the user's labels that the operator has set. */
+    public static final String LABELLED = "stator.dev/labelled";
+
+    /** The labels that a user cannot set. */
+    public static final Set<String> OWN_LABELS =
+            Set.of("app.kubernetes.io/name", INSTANCE, "app.kubernetes.io/component", MANAGED_BY, POOL, CLUSTER_ID);
+
+    /** The container that runs the node. Other containers may stand before it. */
+    public static final String NODE = "node";
+
+    public static final String VOLUME = "data";
     static final int HTTPS = 8443;
     public static final int INTERNODE = 7000;
     static final int LINK = 7001;

@@ -119,7 +119,7 @@ final class NodeEnvironment {
             environment.add(TARGET_P99, rebalance.targetP99Millis());
         }
         PodTemplateSpec next = new PodTemplateSpecBuilder(template).build();
-        Container node = next.getSpec().getContainers().get(0);
+        Container node = PodParts.node(next.getSpec());
         node.setEnv(Stream.concat(
                         node.getEnv().stream().filter(variable -> !isOfRebalance(variable)),
                         environment.variables.stream())

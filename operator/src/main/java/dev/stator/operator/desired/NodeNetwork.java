@@ -120,7 +120,8 @@ public final class NodeNetwork {
     private static boolean hasOtherContainers(KeyValueStore store) {
         return store.getSpec().nodePools().stream()
                 .map(NodePool::template)
-                .anyMatch(settings -> settings != null && settings.patch() != null);
+                .anyMatch(settings ->
+                        settings != null && settings.patch() != null && PodPatch.addsContainer(settings.patch()));
     }
 
     private static List<NetworkPolicyEgressRule> egress(NetworkPolicyPeer nodes) {

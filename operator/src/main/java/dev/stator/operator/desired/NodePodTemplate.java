@@ -3,6 +3,7 @@ package dev.stator.operator.desired;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.api.PodSecurity;
 import dev.stator.operator.api.PodSettings;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -78,13 +79,12 @@ final class NodePodTemplate {
 
     private PodTemplateSpec unpatched(String clusterId, String image) {
         Optional<PodSettings> extras = Optional.ofNullable(pool.template());
-        Optional<PodSettings.Metadata> metadata = extras.map(PodSettings::metadata);
-        Map<String, String> labels =
-                new TreeMap<>(metadata.map(PodSettings.Metadata::labels).orElse(Map.of()));
+        ObjectMetadata metadata = StoreObjects.common(store)
+                .with(extras.map(PodSettings::metadata).orElse(null));
+        Map<String, String> labels = new TreeMap<>(metadata.labels());
         labels.putAll(names.poolLabels(pool.name()));
         labels.put(Names.CLUSTER_ID, clusterId);
-        Map<String, String> annotations =
-                new TreeMap<>(metadata.map(PodSettings.Metadata::annotations).orElse(Map.of()));
+        Map<String, String> annotations = new TreeMap<>(metadata.annotations());
         annotations.putAll(Restarts.of(store, live));
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
@@ -205,7 +205,7 @@ final class NodePodTemplate {
                 .map(patch -> PodPatch.nodeVariable(patch, NodeEnvironment.USER_JAVA_OPTIONS))
                 .orElse("");
         return new ContainerBuilder()
-                .withName("node")
+                .withName(Names.NODE)
                 .withImage(image)
                 .withTerminationMessagePolicy("FallbackToLogsOnError") // status and events can show why the node ended
                 .withEnv(NodeEnvironment.of(store, clusterId, memory, userOptions))
@@ -286,8 +286,7 @@ final class NodePodTemplate {
      * without: their hosts may have no room for requests.
      */
     private boolean isPlanned() {
-        return live.map(set ->
-                        set.getSpec().getTemplate().getSpec().getContainers().get(0))
+        return live.map(set -> PodParts.node(set.getSpec().getTemplate().getSpec()))
                 .filter(node -> node.getResources() == null
                         || node.getResources().getRequests().isEmpty())
                 .isEmpty();

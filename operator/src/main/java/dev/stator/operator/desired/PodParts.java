@@ -1,8 +1,10 @@
 package dev.stator.operator.desired;
 
 import io.fabric8.kubernetes.api.model.Capabilities;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
@@ -15,6 +17,14 @@ import java.util.List;
 /** Builds the parts that the pods of nodes and of Jobs have in common. */
 final class PodParts {
     private PodParts() {}
+
+    /** Returns the container of the node. Webhooks may have put others before it. */
+    static Container node(PodSpec pod) {
+        return pod.getContainers().stream()
+                .filter(container -> container.getName().equals(Names.NODE))
+                .findFirst()
+                .orElseGet(Container::new);
+    }
 
     static SecurityContextBuilder unprivileged() {
         return new SecurityContextBuilder()

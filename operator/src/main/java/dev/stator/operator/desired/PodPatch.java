@@ -1,5 +1,7 @@
 package dev.stator.operator.desired;
 
+import static dev.stator.operator.desired.Names.NODE;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -17,11 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Applies the user's patch to the pods of a pool or a Job, and refuses changes that would break them. */
 public final class PodPatch {
-    private static final String NODE = "node";
-
     /** Fields that the node's container must keep, and the alternative to changing each. */
     private static final Map<String, String> FIXED = Map.of(
             "image", "set spec.image instead",
@@ -95,6 +96,14 @@ public final class PodPatch {
             }
         }
         return patched;
+    }
+
+    /** Returns whether a patch adds a container or an init container to the pods of nodes. */
+    static boolean addsContainer(JsonNode patch) {
+        return Stream.of("/spec/containers", "/spec/initContainers")
+                .flatMap(list -> patch.at(list).valueStream())
+                .anyMatch(container -> !container.has(DIRECTIVE)
+                        && !container.path("name").asText().equals(NODE));
     }
 
     /** Returns the value that a patch gives a variable of the node's container; empty if it gives none. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.api.PodSecurity;
 import dev.stator.operator.api.PodSettings;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -51,7 +52,7 @@ record PoolDefaults(List<NodePool> pools) {
     /** Returns the labels without those by which nodes keep apart: a Job's pod must not count as a node there. */
     Map<String, String> labels() {
         Map<String, String> labels = new TreeMap<>(
-                first(PodSettings::metadata).map(PodSettings.Metadata::labels).orElse(Map.of()));
+                first(PodSettings::metadata).map(ObjectMetadata::labels).orElse(Map.of()));
         Stream<Object> terms = all(PodSettings::affinity)
                 .map(Affinity::getPodAntiAffinity)
                 .filter(Objects::nonNull)
@@ -64,9 +65,8 @@ record PoolDefaults(List<NodePool> pools) {
     }
 
     Map<String, String> annotations() {
-        Map<String, String> annotations = new TreeMap<>(first(PodSettings::metadata)
-                .map(PodSettings.Metadata::annotations)
-                .orElse(Map.of()));
+        Map<String, String> annotations = new TreeMap<>(
+                first(PodSettings::metadata).map(ObjectMetadata::annotations).orElse(Map.of()));
         annotations.keySet().removeIf(name -> OF_NODES.stream().anyMatch(name::startsWith));
         return annotations;
     }

@@ -4,11 +4,9 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.model.Hold;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -19,7 +17,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -30,14 +27,12 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a store's StatefulSets, Services and NetworkPolicies. */
@@ -95,7 +90,7 @@ public final class StoreObjects {
                         .withSpec(set.getSpec())
                         .editSpec()
                         .withReplicas(sizes.getOrDefault(pool, set.getSpec().getReplicas()))
-                        .withTemplate(templateOfLeftPool(store, set, clusterId, image))
+                        .withTemplate(LeftPoolTemplate.of(store, set, clusterId, image))
                         .endSpec()
                         .build()));
         return all;
@@ -128,7 +123,7 @@ public final class StoreObjects {
         leftPools()
                 .forEach((pool, set) -> hashes.put(
                         pool,
-                        Objects.requireNonNull(templateOfLeftPool(store, set, clusterId, image)
+                        Objects.requireNonNull(LeftPoolTemplate.of(store, set, clusterId, image)
                                 .getMetadata()
                                 .getAnnotations()
                                 .get(Names.TEMPLATE))));
@@ -144,7 +139,7 @@ public final class StoreObjects {
         @Nullable Map<String, String> annotations = pod.getMetadata().getAnnotations();
         if (annotations == null || !annotations.containsKey(Names.ASKED)) { // an older operator has created the pod
             return store.getSpec().image() != null
-                    || image.equals(pod.getSpec().getContainers().get(0).getImage());
+                    || image.equals(PodParts.node(pod.getSpec()).getImage());
         }
         return store.getSpec().nodePools().stream()
                 .anyMatch(pool -> pool.name().equals(name) && !asked(pool).equals(annotations.get(Names.ASKED)));
@@ -152,8 +147,10 @@ public final class StoreObjects {
 
     private String asked(NodePool pool) {
         KeyValueStoreSpec spec = store.getSpec();
-        return Digest.of(Arrays.<@Nullable Object>asList(
+        List<@Nullable Object> settings = new ArrayList<>(Arrays.<@Nullable Object>asList(
                 spec.image(), spec.limits(), spec.hintedHandoff(), pool.resources(), pool.template(), restarts(pool)));
+        Optional.ofNullable(spec.commonMetadata()).ifPresent(settings::add); // older operators have not hashed it
+        return Digest.of(settings);
     }
 
     private Map<String, String> restarts(NodePool pool) {
@@ -178,6 +175,7 @@ public final class StoreObjects {
         Map<String, String> annotations = template.getMetadata().getAnnotations();
         annotations.put(Names.TEMPLATE, hash);
         annotations.put(Names.ASKED, asked(pool)); // from here on, nothing is in the hash
+        annotations.put(Names.COMMON, commonSettings(store, clusterId, image));
         annotations.putIfAbsent(SAFE_TO_EVICT, "tmp");
         template.getMetadata().getLabels().put(Names.IN_SERVICE, "true");
         return new StatefulSetBuilder()
@@ -205,13 +203,17 @@ public final class StoreObjects {
     }
 
     private PersistentVolumeClaim volume(NodePool pool) {
-        Map<String, String> labels = names.poolLabels(pool.name());
+        ObjectMetadata ofUser = ofVolumes(store, pool);
+        Map<String, String> labels = new TreeMap<>(ofUser.labels());
+        labels.putAll(names.poolLabels(pool.name()));
         labels.put(Names.CLUSTER_ID, clusterId);
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName(Names.VOLUME)
                 .withLabels(labels)
+                .addToAnnotations(ofUser.annotations())
                 .addToAnnotations(Names.SETTINGS, FixedSettings.of(store.getSpec()))
+                .addToAnnotations(Names.ASKED_SIZE, bytes(pool.storage().size()))
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
@@ -221,6 +223,25 @@ public final class StoreObjects {
                 .endResources()
                 .endSpec()
                 .build();
+    }
+
+    /** Returns the user's labels and annotations of a pool's claims, with their hash if there are any. */
+    public static ObjectMetadata ofVolumes(KeyValueStore store, NodePool pool) {
+        ObjectMetadata given = common(store).with(pool.storage().metadata());
+        Map<String, String> labels = new TreeMap<>(given.labels());
+        labels.keySet().removeAll(Names.OWN_LABELS);
+        return given.equals(ObjectMetadata.NONE)
+                ? given
+                : new ObjectMetadata(labels, given.annotations())
+                        .with(new ObjectMetadata(Map.of(), Map.of(Names.ASKED, Digest.of(given))));
+    }
+
+    static ObjectMetadata common(KeyValueStore store) {
+        return ObjectMetadata.NONE.with(store.getSpec().commonMetadata());
+    }
+
+    public static String bytes(String size) {
+        return String.valueOf(Quantity.getAmountInBytes(new Quantity(size)).longValue());
     }
 
     /**
@@ -234,7 +255,7 @@ public final class StoreObjects {
                 .withType("ClusterIP")
                 .withClusterIP("None")
                 .withPublishNotReadyAddresses(true)
-                .withSelector(names.selector())
+                .withSelector(names.labels()) // some policies refuse two Services with equal selectors
                 .withPorts(port("https", Names.HTTPS), port("internode", Names.INTERNODE), port("admin", Names.ADMIN))
                 .endSpec()
                 .build();
@@ -258,7 +279,9 @@ public final class StoreObjects {
         return new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(store.getMetadata().getNamespace())
-                .withLabels(labels)
+                .addToLabels(common(store).labels())
+                .addToLabels(labels)
+                .addToAnnotations(common(store).annotations())
                 .withOwnerReferences(controller(store))
                 .build();
     }
@@ -285,60 +308,9 @@ public final class StoreObjects {
                 .build();
     }
 
-    /**
-     * Returns the template, with its hash, of a pool that the resource does not name. Its nodes hold data until they
-     * have left the ring, so they get new images and common settings. Those of the pool stay as its StatefulSet has
-     * them.
-     */
-    static PodTemplateSpec templateOfLeftPool(KeyValueStore store, StatefulSet live, String clusterId, String image) {
-        PodTemplateSpec now = live.getSpec().getTemplate();
-        Container node = now.getSpec().getContainers().get(0);
-        NodeResources resources = node.getResources() == null
-                ? new NodeResources(Map.of(), Map.of())
-                : new NodeResources(
-                        node.getResources().getLimits(), node.getResources().getRequests());
-        NodeMemory memory = NodeMemory.of(resources, store.getSpec().limits().maxValueBytes());
-        String userOptions = node.getEnv().stream()
-                .filter(variable -> variable.getName().equals(NodeEnvironment.USER_JAVA_OPTIONS))
-                .flatMap(variable -> Stream.ofNullable(variable.getValue()))
-                .findFirst()
-                .orElse("");
-        List<EnvVar> environment = new ArrayList<>(NodeEnvironment.of(store, clusterId, memory, userOptions));
-        node.getEnv().stream()
-                .filter(variable -> !NodeEnvironment.isOwn(variable.getName()))
-                .forEach(environment::add);
-        Map<String, String> annotations =
-                new HashMap<>(Objects.requireNonNullElse(now.getMetadata().getAnnotations(), Map.of()));
-        annotations.putAll(Restarts.of(store, Optional.of(live)));
-        if (image.equals(node.getImage())
-                && said(environment).equals(said(node.getEnv()))
-                && annotations.equals(now.getMetadata().getAnnotations())) {
-            return NodeEnvironment.withRebalance(now, store.getSpec().rebalance());
-        }
-        annotations.remove(Names.TEMPLATE);
-        PodTemplateSpec next = new PodTemplateSpecBuilder(now)
-                .editMetadata()
-                .withAnnotations(new TreeMap<>(annotations))
-                .endMetadata()
-                .editSpec()
-                .setToContainers(
-                        0,
-                        new ContainerBuilder(node)
-                                .withImage(image)
-                                .withEnv(environment)
-                                .build())
-                .endSpec()
-                .build();
-        next.getMetadata().getAnnotations().put(Names.TEMPLATE, Digest.of(next));
-        return NodeEnvironment.withRebalance(next, store.getSpec().rebalance());
-    }
-
-    /** Returns the variables whose change restarts a node. The API server drops empty values. */
-    private static Map<String, String> said(List<EnvVar> variables) {
-        Map<String, String> said = new HashMap<>();
-        variables.stream()
-                .filter(variable -> !NodeEnvironment.isOfRebalance(variable))
-                .forEach(variable -> said.put(variable.getName(), Objects.requireNonNullElse(variable.getValue(), "")));
-        return said;
+    /** Returns a hash of the settings that all pools have in common. */
+    static String commonSettings(KeyValueStore store, String clusterId, String image) {
+        NodeMemory usual = NodeMemory.of(null, store.getSpec().limits().maxValueBytes());
+        return Digest.of(List.of(image, NodeEnvironment.of(store, clusterId, usual, ""), common(store)));
     }
 }

@@ -58,7 +58,7 @@ public record StorePlan(
                 seen,
                 ring instanceof RingDecision.Publish publish ? Optional.of(publish.ring()) : Optional.empty());
         return new StorePlan(
-                Optional.empty(),
+                PoolSizes.missing(store, seen, sizes),
                 sizes,
                 PoolSizes.empty(store, seen, sizes),
                 ring,
@@ -152,6 +152,9 @@ public record StorePlan(
      * pod. While a rolling restart needs more than an open budget allows, only its pods may.
      */
     public Budget budget(Observed seen) {
+        if (seen.pods().values().stream().anyMatch(pod -> !seen.pools().containsKey(pod.pool()))) {
+            return absences.closedForAll();
+        }
         if (!LeavingVolumes.nodes(seen).isEmpty()) {
             return absences.closedExcept(Set.of());
         }
@@ -164,6 +167,16 @@ public record StorePlan(
             return absences.budgetFor(replace.pods().stream().map(NodePod::name).toList());
         }
         return absences.budget();
+    }
+
+    /**
+     * Returns whether the store has a budget. Some upgrades of Kubernetes do not begin beside a closed one, so a stopped
+     * store has none, unless it must record which nodes hold hints.
+     */
+    public boolean needsBudget(KeyValueStore store, Observed seen) {
+        return !store.getSpec().stopped()
+                || !seen.pods().isEmpty()
+                || !budget(seen).hintHolders().isEmpty();
     }
 
     /** Returns what a person has to do, the most urgent first. */

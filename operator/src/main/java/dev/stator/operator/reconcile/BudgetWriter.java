@@ -54,6 +54,13 @@ final class BudgetWriter {
         decision = next;
     }
 
+    /** Deletes the budget, if there is one; a conflict if another client has changed it since {@link #read}. */
+    synchronized void delete(StoreApi api) {
+        decision = null;
+        latest.ifPresent(api::delete);
+        latest = Optional.empty();
+    }
+
     private void write(Decision by, Budget budget) {
         Budget safe = budget.withoutExemptionOf(node -> by.failures().isNeeded(node, failed));
         latest = Optional.of(by.api().applyBudget(DisruptionBudget.of(by.store(), safe), latest));

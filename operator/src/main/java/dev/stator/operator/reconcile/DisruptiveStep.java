@@ -13,6 +13,7 @@ import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.ForcedRemoval;
 import dev.stator.operator.plan.ring.PlanApproval;
+import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.operator.plan.ring.RingRecipients;
 import dev.stator.operator.plan.ring.RollbackDecision;
@@ -120,11 +121,13 @@ final class DisruptiveStep {
                 .filter(pod -> uids.contains(pod.getMetadata().getUid()))
                 .toList();
         if (!replace.areServing()) {
+            requireSuccessorsAdmitted(pods);
             pods.forEach(api::delete);
             events.accept(StoreEvents.replaced(replace));
             return;
         }
         refusedEviction.put(Names.of(store), now); // first, since some refusals are exceptions
+        requireSuccessorsAdmitted(pods);
         Set<String> evicted = new HashSet<>();
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
@@ -141,6 +144,14 @@ final class DisruptiveStep {
         if (!evicted.isEmpty()) {
             events.accept(StoreEvents.replaced(replace.only(evicted)));
         }
+    }
+
+    /** A pod whose successor Kubernetes refuses would stay away. The pods of one pool have equal successors. */
+    private void requireSuccessorsAdmitted(List<Pod> pods) {
+        Set<String> pools = new HashSet<>();
+        pods.stream()
+                .filter(pod -> pools.add(PoolSizes.poolOf(pod.getMetadata().getName())))
+                .forEach(api.dryRuns()::requireSuccessorAdmitted);
     }
 
     private void send(RingState ring, List<String> recipients) {

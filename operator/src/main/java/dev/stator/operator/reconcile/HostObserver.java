@@ -56,6 +56,17 @@ final class HostObserver {
         return host;
     }
 
+    /** A local disk that its host cannot mount may be gone, as after the host was reimaged under its name. */
+    void noteWarning(Pod pod, String warning) {
+        volumes.stream()
+                .filter(volume -> volume.node().equals(pod.getMetadata().getName()))
+                .filter(volume -> volume.persistentVolume()
+                        .filter(disk -> warning.startsWith("FailedMount") && warning.contains('"' + disk + '"'))
+                        .flatMap(api::ofVolume)
+                        .isPresent())
+                .forEach(volume -> down.add(volume.node()));
+    }
+
     /** @param zones the failure domains of the nodes that have a host, by name */
     Hosts hosts(KeyValueStore store, Optional<RingState> ring, Map<String, String> zones) {
         Set<String> used = ring.stream()

@@ -16,6 +16,8 @@ import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -37,6 +39,9 @@ import java.util.stream.Collectors;
 record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers heard, Instant now) {
     /** A younger pod may still be starting. The clock of the API server may also be ahead by so much. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
+
+    /** A younger pod often has warnings that pass, as while its volume is attached. */
+    private static final Duration CREATION_MAX = Duration.ofMinutes(1);
 
     /**
      * @param recorded the ring in the ConfigMap
@@ -110,12 +115,18 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
         Optional<Instant> endsBy =
                 Optional.ofNullable(pod.getMetadata().getDeletionTimestamp()).map(Instant::parse);
         Optional<String> host = Optional.ofNullable(pod.getSpec().getNodeName());
-        boolean isStarting = !isReady
-                && Optional.ofNullable(pod.getMetadata().getCreationTimestamp())
-                        .map(created ->
-                                Duration.between(Instant.parse(created), now).abs())
-                        .filter(age -> age.compareTo(START_MAX) < 0)
-                        .isPresent();
+        Duration age = Optional.ofNullable(pod.getMetadata().getCreationTimestamp())
+                .map(created -> Duration.between(Instant.parse(created), now).abs())
+                .orElse(START_MAX);
+        boolean isStarting = !isReady && age.compareTo(START_MAX) < 0;
+        Optional<String> trouble = PodTrouble.of(pod, isReady ? Optional.empty() : hosts.hostOf(pod), isHeard);
+        if (trouble.isEmpty() && PodTrouble.isBeingCreated(pod) && age.compareTo(CREATION_MAX) > 0) {
+            Optional<String> warning = api.lastWarning(pod);
+            warning.ifPresent(text -> hosts.noteWarning(pod, text));
+            trouble = Optional.of(PodTrouble.text(
+                    warning.orElse("kubelet has not started the node, and may be waiting for an init container"),
+                    null));
+        }
         return new NodePod(
                 pod.getMetadata().getName(),
                 Objects.requireNonNullElse(pod.getMetadata().getLabels().get(Names.POOL), ""),
@@ -125,15 +136,15 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
                 endsBy.map(now::isBefore).orElse(isStarting),
                 endsBy,
                 host,
-                PodTrouble.of(pod, isReady ? Optional.empty() : hosts.hostOf(pod), isHeard));
+                trouble);
     }
 
     /** Returns the node's address, once its container runs. */
     private static Optional<Nodes.Address> address(Pod pod) {
-        boolean isRunning = pod.getStatus() != null
-                && pod.getStatus().getContainerStatuses().stream()
-                        .anyMatch(container -> container.getState() != null
-                                && container.getState().getRunning() != null);
+        boolean isRunning = PodTrouble.node(pod)
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getRunning)
+                .isPresent();
         return isRunning && pod.getMetadata().getDeletionTimestamp() == null
                 ? Optional.ofNullable(pod.getStatus().getPodIP())
                         .map(ip -> new Nodes.Address(pod.getMetadata().getName(), ip))

@@ -10,8 +10,10 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class PodTrouble {
     private static final int CHARS_MAX = 300;
     private static final String OUT_OF_MEMORY = "OOMKilled";
+    private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
     /** Lines of a log that do not describe an error: the JVM's banner, and the frames of a stack trace. */
     private static final Pattern NOISE =
@@ -82,30 +85,72 @@ final class PodTrouble {
                 return Optional.of(text(condition.getReason(), condition.getMessage()));
             }
         }
-        for (ContainerStatus container : containers(pod)) {
-            ContainerState state = container.getState();
-            boolean isStarting = state == null
-                    || state.getWaiting() == null
-                    || "ContainerCreating".equals(state.getWaiting().getReason());
-            ContainerState last = container.getLastState();
-            if (last != null && last.getTerminated() != null && !container.getReady()) {
-                return Optional.of(ended(last.getTerminated()));
-            }
-            if (!isStarting) {
-                return Optional.of(
-                        text(state.getWaiting().getReason(), state.getWaiting().getMessage()));
-            }
-        }
-        return Optional.empty();
+        return Stream.concat(
+                        initContainers(pod).stream().flatMap(init -> named("init container", init).stream()),
+                        Stream.concat(
+                                node(pod).flatMap(PodTrouble::ofContainer).stream(),
+                                sidecars(pod).flatMap(sidecar -> named("container", sidecar).stream())))
+                .findFirst()
+                .or(() -> ofUnreadySidecar(pod));
     }
 
-    private static List<ContainerStatus> containers(Pod pod) {
-        return pod.getStatus() == null ? List.of() : pod.getStatus().getContainerStatuses();
+    private static Optional<String> named(String kind, ContainerStatus container) {
+        return ofContainer(container).map(why -> "its " + kind + " " + container.getName() + " fails: " + why);
     }
 
-    private static String ended(ContainerStateTerminated end) {
+    private static Optional<String> ofContainer(ContainerStatus container) {
+        Optional<ContainerState> state = Optional.ofNullable(container.getState());
+        return state.map(ContainerState::getTerminated)
+                .filter(end -> !Integer.valueOf(0).equals(end.getExitCode()))
+                .or(() -> Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated))
+                .filter(end -> !Boolean.TRUE.equals(container.getReady()))
+                .map(end -> ended(container.getName(), end))
+                .or(() -> state.map(ContainerState::getWaiting)
+                        .filter(waiting -> !STARTING.contains(String.valueOf(waiting.getReason())))
+                        .map(waiting -> text(waiting.getReason(), waiting.getMessage())));
+    }
+
+    private static Optional<String> ofUnreadySidecar(Pod pod) {
+        return node(pod)
+                .filter(node -> Boolean.TRUE.equals(node.getReady()))
+                .flatMap(node -> Stream.concat(initContainers(pod).stream(), sidecars(pod))
+                        .filter(sidecar -> !Boolean.TRUE.equals(sidecar.getReady()))
+                        .findFirst())
+                .map(sidecar -> "the node is ready, but its container " + sidecar.getName() + " is not");
+    }
+
+    /** Returns the status of the node's own container. */
+    static Optional<ContainerStatus> node(Pod pod) {
+        return containers(pod)
+                .filter(container -> Names.NODE.equals(container.getName()))
+                .findFirst();
+    }
+
+    /** Returns whether the pod has a host, and kubelet has not started the node yet. Its events may say why. */
+    static boolean isBeingCreated(Pod pod) {
+        return node(pod)
+                .map(ContainerStatus::getState)
+                .map(ContainerState::getWaiting)
+                .filter(waiting -> STARTING.contains(String.valueOf(waiting.getReason())))
+                .isPresent();
+    }
+
+    private static Stream<ContainerStatus> sidecars(Pod pod) {
+        return containers(pod).filter(container -> !Names.NODE.equals(container.getName()));
+    }
+
+    private static Stream<ContainerStatus> containers(Pod pod) {
+        return Stream.ofNullable(pod.getStatus()).flatMap(status -> status.getContainerStatuses().stream());
+    }
+
+    private static List<ContainerStatus> initContainers(Pod pod) {
+        return pod.getStatus() == null ? List.of() : pod.getStatus().getInitContainerStatuses();
+    }
+
+    private static String ended(String container, ContainerStateTerminated end) {
+        String limit = Names.NODE.equals(container) ? "resources.limits.memory" : "its own limit";
         return OUT_OF_MEMORY.equals(end.getReason())
-                ? OUT_OF_MEMORY + ": it used more memory than resources.limits.memory"
+                ? OUT_OF_MEMORY + ": it used more memory than " + limit
                 : text(end.getReason(), end.getMessage() == null ? null : lastError(end.getMessage()));
     }
 
@@ -135,14 +180,14 @@ final class PodTrouble {
 
     /** Explains a node that answers kubelet but not the operator. */
     private static Optional<String> ofWay(Pod pod) {
-        boolean isStarted = containers(pod).stream().anyMatch(container -> Boolean.TRUE.equals(container.getStarted()));
+        boolean isStarted = node(pod).map(ContainerStatus::getStarted).orElse(false);
         return isStarted && pod.getMetadata().getDeletionTimestamp() == null
                 ? Optional.of("it runs, but the operator cannot reach its port " + Names.ADMIN
                         + ": a NetworkPolicy or a service mesh may forbid that")
                 : Optional.empty();
     }
 
-    private static String text(@Nullable String reason, @Nullable String message) {
+    static String text(@Nullable String reason, @Nullable String message) {
         String all = (reason == null ? "" : reason) + (message == null ? "" : ": " + message.strip());
         return all.length() <= CHARS_MAX ? all : all.substring(0, CHARS_MAX) + "…";
     }

@@ -5,6 +5,7 @@ import dev.stator.operator.api.DeletionPolicy;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.EventLog;
+import dev.stator.operator.dependent.Refusals;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.DisruptionBudget;
 import dev.stator.operator.desired.KeptAuthority;
@@ -19,6 +20,7 @@ import dev.stator.operator.plan.Adoption;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.RolloutDecision;
 import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.absence.Absences;
 import dev.stator.operator.plan.absence.LostDisks;
 import dev.stator.operator.plan.backup.BackupReport;
 import dev.stator.operator.plan.backup.RestoreReport;
@@ -42,7 +44,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,6 +98,7 @@ final class ReconcilePass {
             Optional<ConfigMap> head,
             Optional<RingState> ring,
             Map<String, StatefulSet> statefulSets,
+            List<PersistentVolumeClaim> claims,
             List<Volume> volumes) {}
 
     /** The pods of a store, how to call their nodes, and what these have answered. */
@@ -138,7 +140,7 @@ final class ReconcilePass {
         } catch (EarlyEnd end) {
             return end.next;
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+            if (!Refusals.isCauseOf(e)) {
                 throw e;
             }
             return refuse(Hold.stuck("RefusedByKubernetes", WriteRefusal.message(e))).next;
@@ -223,7 +225,8 @@ final class ReconcilePass {
         if (!store.getSpec().paused() && api.volumes().removeDiskless(claims, statefulSets)) {
             throw new EarlyEnd(AT_ONCE);
         }
-        return new Found(budget, head, ring, statefulSets, api.volumes().volumes(claims, uids(statefulSets), now));
+        return new Found(
+                budget, head, ring, statefulSets, claims, api.volumes().volumes(claims, uids(statefulSets), now));
     }
 
     private Adoption.Of adopt(Found found) throws EarlyEnd {
@@ -359,11 +362,19 @@ final class ReconcilePass {
             applyBudget(plan, running.seen(), found);
             serving.label();
             noteLostHosts(plan.lostDisks());
-            sizes.remake(wanted, running.seen(), plan.growth());
+            Absences absences = plan.absences();
+            sizes.remake(
+                    wanted,
+                    running.seen(),
+                    plan.growth(),
+                    () -> budgetWriter.write(store, api, absences.closedForAll(), absences.laterFailures()));
             applyObjects(data);
             removeEmptyPools(plan, found.statefulSets());
             removeNetworkPolicy();
-            step.take(plan, found.head());
+            if (!sizes.hasRemade()) {
+                step.take(plan, found.head());
+            }
+            api.volumes().addMetadata(found.claims());
         });
         StorePlan written = denial.map(plan::denied).orElse(plan).with(sizes.grow(plan.growth()));
         hasActed |= sizes.hasActed() || step.hasActed();
@@ -376,8 +387,12 @@ final class ReconcilePass {
     /** The budget comes first: it must not wait for another write, and must be closed before a ring begins a refill. */
     private void applyBudget(StorePlan plan, Observed seen, Found found) {
         wanted.keySet().removeIf(PodDisruptionBudget.class::isInstance);
-        budgetWriter.write(store, api, plan.budget(seen), plan.absences().laterFailures());
-        hasActed |= found.budget().isEmpty();
+        if (plan.needsBudget(store, seen)) {
+            budgetWriter.write(store, api, plan.budget(seen), plan.absences().laterFailures());
+            hasActed |= found.budget().isEmpty();
+        } else {
+            budgetWriter.delete(api);
+        }
     }
 
     private void noteLostHosts(LostDisks disks) {
@@ -390,7 +405,7 @@ final class ReconcilePass {
         wanted.forEach((object, live) -> {
             if (object instanceof StatefulSet set
                     && live.orElse(null) instanceof StatefulSet now
-                    && StoreApi.isScaledByOthers(now, set)) {
+                    && api.isScaledByOthers(now, set)) {
                 record(StoreEvents.scaledByOthers(now, set.getSpec().getReplicas()));
             }
             boolean isMade = api.apply(object, live);
@@ -423,6 +438,7 @@ final class ReconcilePass {
                 || store.getSpec().stopped()) {
             UpgradeTurns.end(store, api);
         }
+        api.recordAdmittedChanges();
         KeyValueStoreStatus status = report(seen, plan);
         if (store.getSpec().stopped()) {
             shared.heard().forget(seen.clusterId()); // otherwise all nodes count as silent when they start again

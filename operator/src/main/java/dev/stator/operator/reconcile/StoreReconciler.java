@@ -75,6 +75,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     private final Installation installation;
     private final Map<ResourceID, Boolean> unavailable = new ConcurrentHashMap<>();
     private final Map<ResourceID, BackupStatus> backups = new ConcurrentHashMap<>();
+    private final Set<ResourceID> planned = ConcurrentHashMap.newKeySet();
     private final Executor failedPods = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "failed-pods");
         thread.setDaemon(true);
@@ -123,6 +124,11 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
 
     @Override
     public UpdateControl<KeyValueStore> reconcile(KeyValueStore known, Context<KeyValueStore> context) {
+        if (context.isPrimaryResourceDeleted()) {
+            planned.remove(ResourceID.fromResource(known));
+        } else {
+            planned.add(ResourceID.fromResource(known));
+        }
         UpdateControl<KeyValueStore> control = UpdateControl.noUpdate();
         pass(known).ifPresent(control::rescheduleAfter);
         return control;
@@ -226,6 +232,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 context.getControllerConfiguration().getInformerConfig().getNamespaces()) {
             KINDS.forEach(kind -> sources.add(source(kind, namespace, context)));
         }
+        sources.add(new LostPasses(planned, () -> context.getPrimaryCache().list()));
         return sources;
     }
 

@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Lets volumes grow, and gives new ones the size in the resource. */
+/** Lets volumes grow, and gives new ones the size and the metadata in the resource. */
 final class VolumeSizes {
     private final KeyValueStore store;
     private final StoreApi api;
     private final Consumer<StoreEvent> events;
     private final Instant now;
     private boolean hasActed;
+    private boolean hasRemade;
 
     VolumeSizes(KeyValueStore store, StoreApi api, Consumer<StoreEvent> events, Instant now) {
         this.store = store;
@@ -44,12 +45,18 @@ final class VolumeSizes {
     }
 
     /**
-     * Deletes StatefulSets that make volumes of another size, and takes them out of {@code wanted}. A StatefulSet never
-     * changes that size, so the next pass makes another one, which takes over the pods.
+     * Deletes StatefulSets that make other volumes, and takes them out of {@code wanted}. A StatefulSet never changes its
+     * claim template, so the next pass makes another one, which takes over the pods. A dry run shows first that
+     * Kubernetes accepts it.
      *
      * @param wanted objects to write, each with its current version
+     * @param beforeDeletion closes the budget, since no evicted pod would return meanwhile
      */
-    void remake(Map<HasMetadata, Optional<? extends HasMetadata>> wanted, Observed seen, VolumeGrowth growth) {
+    void remake(
+            Map<HasMetadata, Optional<? extends HasMetadata>> wanted,
+            Observed seen,
+            VolumeGrowth growth,
+            Runnable beforeDeletion) {
         if (store.getSpec().stopped()) {
             return;
         }
@@ -59,14 +66,23 @@ final class VolumeSizes {
                 if (object instanceof StatefulSet set
                         && set.getMetadata().getName().equals(name)
                         && wanted.getOrDefault(set, Optional.empty()).orElse(null) instanceof StatefulSet live
-                        && !VolumeApi.areVolumesAlike(set, live)
-                        && growth.concernsNewVolumes(pool.name(), seen)) {
+                        && (!VolumeApi.haveSameMetadata(set, live)
+                                || !VolumeApi.haveSameSize(set, live)
+                                        && growth.concernsNewVolumes(pool.name(), seen))) {
+                    api.dryRuns().requireAdmitted(set);
+                    beforeDeletion.run();
                     api.deleteWithoutPods(live);
                     wanted.remove(set);
                     hasActed = true;
+                    hasRemade = true;
                 }
             }
         }
+    }
+
+    /** Returns whether a StatefulSet was deleted, so that no pod may be replaced now. */
+    boolean hasRemade() {
+        return hasRemade;
     }
 
     /** Asks for larger volumes. A refusal for one volume concerns no other volume and no other step. */

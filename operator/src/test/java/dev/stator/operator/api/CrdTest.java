@@ -36,7 +36,9 @@ class CrdTest {
     void chartHasTheSameDefinition() throws IOException {
         String annotated = GeneratedCrd.text()
                 .replaceFirst("\nmetadata:\n", "\nmetadata:\n  annotations:\n    helm.sh/resource-policy: keep\n");
-        String template = "{{- if .Values.crds.install }}\n" + annotated + "{{- end }}\n";
+        String labels = "  {{- with .Values.commonLabels }}\n  labels: {{ toJson . }}\n  {{- end }}\n";
+        String template = "{{- if .Values.crds.install }}\n" + annotated.replaceFirst("\nmetadata:\n", "$0" + labels)
+                + "{{- end }}\n";
         if (Boolean.getBoolean("crds.rewrite")) {
             Files.writeString(IN_CHART, template);
         }

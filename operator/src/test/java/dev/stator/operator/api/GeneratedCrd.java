@@ -150,6 +150,9 @@ final class GeneratedCrd {
                 root.setDescription(
                         "A KeyValueStore is a leaderless, eventually consistent key-value store like Dynamo.");
                 root.getProperties().put("metadata", Serialization.unmarshal(METADATA, JSONSchemaProps.class));
+                Objects.requireNonNull(
+                                root.getProperties().get("status")) // Helm and Flux call a resource without one ready
+                        .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1));
                 complete("", root);
             }
             return crd;

@@ -281,6 +281,38 @@ class ChartTest {
     }
 
     @Test
+    void valuesOfAParentChartAndOfPoliciesAreAccepted() throws IOException {
+        String digest = "sha256:" + "a".repeat(64);
+        Map<String, Object> values = Map.of(
+                "enabled",
+                true,
+                "commonLabels.team",
+                "shop",
+                "podLabels.tier",
+                "control",
+                "podAnnotations.owner",
+                "ada",
+                "monitoring.podMonitor",
+                true,
+                "image.digests.operator",
+                digest,
+                "image.digests.node",
+                digest);
+
+        JsonNode pods = only("Deployment", values).at("/spec/template");
+
+        assertThat(rendered(values))
+                .allMatch(object -> object.at("/metadata/labels/team").asText().equals("shop"));
+        assertThat(pods.at("/metadata/labels").toString()).contains("\"team\":\"shop\"", "\"tier\":\"control\"");
+        assertThat(pods.at("/metadata/annotations")).hasSize(2);
+        assertThat(pods.at("/spec/containers/0/image").asText()).endsWith("@" + digest);
+        assertThat(pods.at("/spec/containers/0/env/0/value").asText())
+                .startsWith("stator-node:")
+                .endsWith("@" + digest);
+        assertThat(pods.at("/spec/containers/0/env/1/value").asText()).doesNotContain("@");
+    }
+
+    @Test
     void misspelledValuesAreRefusedByName() {
         assertThatThrownBy(() -> rendered(Map.of("image.registri", "x"))).hasMessageContaining("registri");
         assertThatThrownBy(() -> rendered(Map.of("replicas", "many"))).hasMessageContaining("replicas");

@@ -54,7 +54,7 @@ class MergeTest {
                         .replace(from, to),
                 StatefulSet.class);
 
-        assertThat(Merge.isAsWanted(changed, wanted)).isEqualTo(isAsWanted);
+        assertThat(Merge.differences(changed, wanted).isEmpty()).isEqualTo(isAsWanted);
     }
 
     private static String annotations(String yaml) {
@@ -69,7 +69,7 @@ class MergeTest {
                 Serialization.unmarshal(SET.replace("env: [{name: A, value: \"1\"}],", ""), StatefulSet.class);
         HasMetadata live = Merge.stamped(before);
 
-        assertThat(Merge.isAsWanted(live, now)).isFalse();
+        assertThat(Merge.differences(live, now)).isNotEmpty();
         StatefulSet merged = (StatefulSet) Merge.merged(live, now);
         assertThat(merged.getSpec()
                         .getTemplate()
@@ -78,14 +78,14 @@ class MergeTest {
                         .get(0)
                         .getEnv())
                 .isEmpty();
-        assertThat(Merge.isAsWanted(merged, now)).isTrue();
+        assertThat(Merge.differences(merged, now)).isEmpty();
     }
 
     @Test
     void objectWithoutADigestIsNotAsWanted() {
         StatefulSet wanted = Serialization.unmarshal(SET, StatefulSet.class);
 
-        assertThat(Merge.isAsWanted(wanted, wanted)).isFalse();
+        assertThat(Merge.differences(wanted, wanted)).isNotEmpty();
     }
 
     @Test

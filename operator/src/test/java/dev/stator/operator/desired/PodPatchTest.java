@@ -133,7 +133,7 @@ class PodPatchTest {
         StatefulSet left = objects(patch, Platform.DEFAULT, Map.of())
                 .statefulSet(store(patch).getSpec().nodePools().get(0), 3);
 
-        List<Container> containers = StoreObjects.templateOfLeftPool(store("{}"), left, "uid", "node:2")
+        List<Container> containers = LeftPoolTemplate.of(store("{}"), left, "uid", "node:2")
                 .getSpec()
                 .getContainers();
 

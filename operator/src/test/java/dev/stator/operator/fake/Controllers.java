@@ -1,6 +1,8 @@
 package dev.stator.operator.fake;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.dependent.Refusals;
+import dev.stator.operator.desired.Names;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -19,6 +21,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -101,7 +104,18 @@ final class Controllers {
             } else if (left.size() < owners.size()) {
                 HasMetadata copy = Serialization.clone(object);
                 copy.getMetadata().setOwnerReferences(left);
-                client.resource(copy).update();
+                unlessRefused(() -> client.resource(copy).update());
+            }
+        }
+    }
+
+    /** A controller tries a refused write again later. */
+    private static void unlessRefused(Runnable write) {
+        try {
+            write.run();
+        } catch (KubernetesClientException e) {
+            if (!Refusals.isCauseOf(e)) {
+                throw e;
             }
         }
     }
@@ -168,8 +182,11 @@ final class Controllers {
     private void keep(StatefulSet set) {
         int replicas = set.getSpec().getReplicas();
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
-            volume(set, ordinal);
-            pod(set, ordinal);
+            int next = ordinal;
+            unlessRefused(() -> {
+                volume(set, next);
+                pod(set, next);
+            });
         }
         for (Pod pod : api.all(Pod.class)) {
             String name = pod.getMetadata().getName();
@@ -280,19 +297,19 @@ final class Controllers {
 
     /** Runs the node of a pod. The node is ready once it has a ring, unless it is quarantined. */
     private void run(Pod pod) {
-        if (pod.getMetadata().getOwnerReferences().stream()
-                .noneMatch(owner -> owner.getKind().equals("StatefulSet"))) {
-            return; // the pod belongs to another owner
-        }
         String name = pod.getMetadata().getName();
         PersistentVolumeClaim volume =
-                find(PersistentVolumeClaim.class, "data-" + name).orElseThrow();
+                find(PersistentVolumeClaim.class, "data-" + name).orElse(null);
+        if (volume == null || !pod.getMetadata().getLabels().containsKey(Names.CLUSTER_ID)) {
+            return; // it waits for a claim, or belongs to another owner
+        }
         if (pod.getSpec().getNodeName() == null || !isBound(volume) && pod.getStatus() == null) {
             return; // it waits for a host or a disk
         }
         String disk = volume.getMetadata().getUid();
         String address = "ip-of-" + name;
-        String clusterId = pod.getSpec().getContainers().get(0).getEnv().stream()
+        String clusterId = pod.getSpec().getContainers().stream()
+                .flatMap(container -> container.getEnv().stream())
                 .filter(variable -> variable.getName().equals("STATOR_CLUSTER_ID"))
                 .map(variable -> variable.getValue())
                 .findFirst()

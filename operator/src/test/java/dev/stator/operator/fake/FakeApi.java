@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.dsl.base.CustomResourceDefinitionContext;
 import io.fabric8.kubernetes.client.server.mock.KubernetesCrudDispatcher;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.fabric8.mockwebserver.crud.AttributeSet;
+import io.fabric8.mockwebserver.http.Buffer;
 import io.fabric8.mockwebserver.http.MockResponse;
 import io.fabric8.mockwebserver.http.RecordedRequest;
 import java.io.IOException;
@@ -31,17 +32,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The API server of fabric8 in memory, with functions that it lacks and the operator needs: preconditions of deletions,
- * fields that are fixed at creation, patches that remove fields, and volumes without a disk, which cannot grow. UIDs
+ * fields that are fixed at creation, patches that remove fields, admission, dry runs, and volumes without a disk, which cannot grow. UIDs
  * count the objects of a name, so that two equal runs end alike.
  */
 final class FakeApi extends KubernetesCrudDispatcher {
@@ -57,6 +60,10 @@ final class FakeApi extends KubernetesCrudDispatcher {
              "status": {"resourceRules": [{"apiGroups": ["*"], "resources": ["*"], "verbs": ["*"]}]}}
             """;
 
+    private static final Set<String> NOT_REVIEWED =
+            Set.of("KeyValueStore", "Event", "Node", "PersistentVolume", "StorageClass");
+
+    private Webhook webhook = Webhook.NONE;
     private boolean keepsPods;
     private Predicate<Pod> allowsEviction = pod -> true;
     private long version;
@@ -120,7 +127,7 @@ final class FakeApi extends KubernetesCrudDispatcher {
 
     /** Returns whether a test has told the API to refuse requests. */
     boolean refuses() {
-        return keepsPods || !refused.isEmpty();
+        return keepsPods || !refused.isEmpty() || !webhook.equals(Webhook.NONE);
     }
 
     /** Returns all objects of a kind, without HTTP. Callers must not change them. */
@@ -135,6 +142,41 @@ final class FakeApi extends KubernetesCrudDispatcher {
 
     @Override
     public MockResponse handleCreate(RecordedRequest request) {
+        return admitted(request, this::create);
+    }
+
+    void admitBy(Webhook next) {
+        webhook = next;
+    }
+
+    private MockResponse admitted(RecordedRequest request, Function<RecordedRequest, MockResponse> then) {
+        ObjectNode object = (ObjectNode) json(body(request));
+        String kind = object.path("kind").asText();
+        boolean isOfControllers = request.getPath().endsWith("/status")
+                || request.getMethod().equals("PUT")
+                        && Set.of("Pod", "PersistentVolumeClaim").contains(kind);
+        if (webhook.equals(Webhook.NONE) || isOfControllers || NOT_REVIEWED.contains(kind)) {
+            return then.apply(request);
+        }
+        return webhook.review(object)
+                .map(why -> refusal(why.startsWith("failed") ? 500 : 400, "Refused", why))
+                .orElseGet(() -> then.apply(new RecordedRequest(
+                        "HTTP/1.1",
+                        request.method(),
+                        request.getPath(),
+                        request.getHeaders(),
+                        new Buffer(object.toString().getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    private MockResponse create(RecordedRequest request) {
+        if (request.getPath().contains("dryRun=")) {
+            String name = json(body(request)).at("/metadata/name").asText();
+            return handleGet(request.getPath().replaceFirst("\\?.*", "/" + name))
+                                    .code()
+                            == 200
+                    ? refusal(409, "AlreadyExists", name + " already exists")
+                    : new MockResponse().setResponseCode(201).setBody(body(request));
+        }
         MockResponse response = super.handleCreate(request);
         if (response.code() / 100 != 2) {
             return response;
@@ -151,6 +193,10 @@ final class FakeApi extends KubernetesCrudDispatcher {
 
     @Override
     public MockResponse handleUpdate(RecordedRequest request) {
+        return admitted(request, this::update);
+    }
+
+    private MockResponse update(RecordedRequest request) {
         JsonNode live = live(request);
         JsonNode wanted = json(body(request));
         for (String field : FIXED) {
@@ -176,7 +222,9 @@ final class FakeApi extends KubernetesCrudDispatcher {
     public MockResponse handlePatch(RecordedRequest request) {
         JsonNode live = live(request);
         boolean isVolume = live.path("kind").asText().equals("PersistentVolumeClaim");
-        if (isVolume && !live.at("/status/phase").asText().equals("Bound")) {
+        if (isVolume
+                && body(request).contains("spec")
+                && !live.at("/status/phase").asText().equals("Bound")) {
             return refusal(
                     422, "Invalid", "spec is immutable after creation except resources.requests for bound claims");
         }

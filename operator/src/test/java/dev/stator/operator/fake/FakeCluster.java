@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,27 @@ public final class FakeCluster implements AutoCloseable {
     /** Lets the API answer all later requests with this path prefix with this code; 200 ends that. */
     public void answer(String path, int code) {
         api.answer(path, code);
+    }
+
+    /** Replaces the admission webhook. */
+    public void admitBy(Webhook webhook) {
+        api.admitBy(webhook);
+    }
+
+    /** Lets no volume grow, so that a larger size needs a new StatefulSet. */
+    public void forbidGrowth() {
+        client.storage().v1().storageClasses().withName("standard").edit(standard -> standard.edit()
+                .withAllowVolumeExpansion(false)
+                .build());
+    }
+
+    /** Returns the writes of one pass of a new operator, as methods and paths. */
+    public List<String> writesOfAPass() {
+        List<String> writes = new ArrayList<>();
+        operator((operator, request, write) ->
+                        writes.add(request.method() + " " + request.uri().getPath()))
+                .reconcile(store());
+        return writes;
     }
 
     /** Returns the API that users see, in the cluster's namespace. */

@@ -148,7 +148,10 @@ public final class FakeHosts {
                         .getName()
                         .equals("data-" + pod.getMetadata().getName()))
                 .findFirst()
-                .orElseThrow();
+                .orElse(null);
+        if (claim == null) {
+            return;
+        }
         Optional<NodeSelectorRequirement> affinity = api.all(PersistentVolume.class).stream()
                 .filter(volume ->
                         volume.getMetadata().getName().equals(claim.getSpec().getVolumeName()))

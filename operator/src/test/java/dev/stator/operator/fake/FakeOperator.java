@@ -59,7 +59,7 @@ public final class FakeOperator {
 
     void before(HttpRequest request) {
         requireAlive();
-        if (!request.method().equals("GET")) {
+        if (!request.method().equals("GET") && !request.uri().toString().contains("dryRun=")) {
             writes++;
             beforeWrite.happen(this, request, writes);
             requireAlive();

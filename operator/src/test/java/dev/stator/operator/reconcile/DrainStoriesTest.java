@@ -1,7 +1,8 @@
 package dev.stator.operator.reconcile;
 
-import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.TestProfile;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,6 +10,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a {@link DrainStory} for each seed. {@code -Ddrains.first=100 -Ddrains.seeds=50} runs others. */
 class DrainStoriesTest {
+    private static final int SEEDS_A_DAY = 300;
+
     static IntStream seeds() {
         int first = Integer.getInteger("drains.first", 0);
         return IntStream.range(first, first + Integer.getInteger("drains.seeds", TestProfile.size(3, 20)));
@@ -17,9 +20,7 @@ class DrainStoriesTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void noEvictionTakesASecondOwnerOrALastCopyAndEachDrainEndsOnceTheFaultsDo(int seed) {
-        try (FakeCluster cluster = new FakeCluster()) {
-            new DrainStory(cluster, seed, 0).play();
-        }
+        DrainStory.play(seed, 0);
     }
 
     static IntStream fewerSeeds() {
@@ -31,8 +32,18 @@ class DrainStoriesTest {
     @MethodSource("fewerSeeds")
     @Tag("ci")
     void neitherDoesOneDuringTheRestartOfALargeStore(int seed) {
-        try (FakeCluster cluster = new FakeCluster()) {
-            new DrainStory(cluster, seed, 18).play();
-        }
+        DrainStory.play(seed, 18);
+    }
+
+    static IntStream seedsOfToday() {
+        int first = Math.toIntExact(LocalDate.now(ZoneOffset.UTC).toEpochDay() * SEEDS_A_DAY);
+        return IntStream.range(first, first + SEEDS_A_DAY);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seedsOfToday")
+    @Tag("long")
+    void neitherDoesOneInTheStoriesOfToday(int seed) {
+        DrainStory.play(seed, seed % 12 == 0 ? 18 : 0);
     }
 }

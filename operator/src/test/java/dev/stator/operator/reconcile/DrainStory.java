@@ -6,6 +6,7 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeHosts;
 import dev.stator.operator.fake.FakeOperator;
+import dev.stator.operator.fake.Webhook;
 import dev.stator.operator.reconcile.EvictionChecker.HintedWrite;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
@@ -21,10 +22,11 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Plays seeded drains, faults and changes against a store, while {@link EvictionChecker} watches. */
+/** Plays seeded drains, faults and changes against a store, while {@link EvictionChecker} watches. In half of the stories a webhook changes all objects. A refused edit must delete nothing, and a pass at rest must write nothing. */
 final class DrainStory {
     private static final int STEPS = 60;
     private static final int PASSES_MAX = 100;
+    private static final Webhook POLICY = Webhook.forbidding("refused");
     private static final List<List<Integer>> QUORUMS =
             List.of(List.of(3, 2, 2), List.of(3, 1, 1), List.of(3, 2, 2), List.of(3, 1, 3), List.of(5, 3, 3));
 
@@ -37,16 +39,25 @@ final class DrainStory {
     private final List<String> draining = new ArrayList<>();
     private final Set<String> down = new TreeSet<>();
     private final int morePods;
+    private final Webhook mutations;
+    private final Webhook webhook;
     private int hostsMade;
+    private int replicas;
+    private int gibibytes = 10;
+    private boolean isWebhookDown;
 
     /** @param morePods than the few of a small store */
-    DrainStory(FakeCluster cluster, int seed, int morePods) {
+    private DrainStory(FakeCluster cluster, int seed, int morePods) {
         this.morePods = morePods;
         this.cluster = cluster;
         this.random = new SplittableRandom(seed);
         this.quorum = QUORUMS.get(seed % QUORUMS.size());
         this.volumes = random.nextInt(3) == 0 ? FakeHosts.Volumes.ZONAL : FakeHosts.Volumes.LOCAL;
         int zones = pick(List.of(1, quorum.get(0), quorum.get(0)));
+        this.mutations = random.nextBoolean() ? Webhook.mutating() : Webhook.NONE;
+        this.webhook = mutations.and(POLICY);
+        cluster.admitBy(webhook);
+        cluster.forbidGrowth();
         cluster.hosts().use(volumes);
         for (int host = quorum.get(0) + random.nextInt(3); host > 0; host--) {
             addHost((char) ('a' + host % zones));
@@ -59,7 +70,14 @@ final class DrainStory {
         }
     }
 
-    void play() {
+    /** Plays a story in a cluster of its own. */
+    static void play(int seed, int morePods) {
+        try (FakeCluster cluster = new FakeCluster()) {
+            new DrainStory(cluster, seed, morePods).play();
+        }
+    }
+
+    private void play() {
         for (int step = 0; step < STEPS; step++) {
             act();
             cluster.settle();
@@ -72,10 +90,11 @@ final class DrainStory {
 
         assertThat(checker.violations()).as(this::toString).isEmpty();
         assertThat(cluster.events()).as(this::toString).doesNotContain("Warning DataLost");
+        assertThat(cluster.writesOfAPass()).as(this::toString).isEmpty();
     }
 
     private void act() {
-        switch (random.nextInt(26)) {
+        switch (random.nextInt(30)) {
             case 0, 1 -> drain();
             case 2 -> stopHost();
             case 3 -> disturbNode();
@@ -88,6 +107,10 @@ final class DrainStory {
             case 15, 16, 17 -> passBesideEvictions();
             case 18 -> passUntilCrash();
             case 19, 20 -> passBesideFailure();
+            case 21 -> passUntilRefusal();
+            case 22 -> stopWebhook();
+            case 23 -> resize();
+            case 24 -> editWithRefusedLabel();
             default -> wholePass(cluster.operator());
         }
     }
@@ -182,7 +205,7 @@ final class DrainStory {
 
     /** The operator hears of the hint, since it could not know of one whose node has stopped at once. */
     private void writeWithHint() {
-        pickServing().ifPresent(node -> {
+        pickServing().filter(node -> !isWebhookDown).ifPresent(node -> {
             DiskId holder = cluster.nodes().diskOf(node).orElseThrow();
             Set<DiskId> disks = new HashSet<>(List.of(holder));
             int partition = random.nextInt(checker.ring().partitions());
@@ -207,11 +230,61 @@ final class DrainStory {
     }
 
     private void scale() {
-        int replicas = morePods + quorum.get(0) + random.nextInt(5);
+        replicas = morePods + quorum.get(0) + random.nextInt(5);
         log.add("scale to " + replicas);
-        cluster.apply(FakeCluster.CART.replace("replicas: 3", "replicas: " + replicas)
+        apply("");
+    }
+
+    private void resize() {
+        log.add("resize");
+        gibibytes += 10;
+        apply("");
+        wholePass(cluster.operator());
+    }
+
+    /** A policy refuses the label in StatefulSets, or only in pods. The edit is then reverted, except for its size. */
+    private void editWithRefusedLabel() {
+        if (isWebhookDown) {
+            return;
+        }
+        boolean resizes = random.nextBoolean();
+        log.add(resizes ? "resize with a refused label" : "refused label of pods");
+        gibibytes += resizes ? 10 : 0;
+        cluster.admitBy(resizes ? webhook : mutations.and(POLICY.on("Pod")));
+        apply(", template: {metadata: {labels: {refused: 'yes'}}}");
+        List<String> deletions = new ArrayList<>();
+        for (int pass = 0; pass < 3; pass++) {
+            pass(cluster, cluster.operator((operator, request, write) -> {
+                String path = request.uri().getPath();
+                boolean isDeletion = request.method().equals("DELETE") || path.endsWith("/eviction");
+                if (isDeletion && (resizes ? path.contains("/statefulsets/") : isOfServingPod(path))) {
+                    deletions.add(path);
+                }
+            }));
+            cluster.settle();
+        }
+        assertThat(deletions).as(this::toString).isEmpty();
+        cluster.admitBy(webhook);
+        apply("");
+    }
+
+    private boolean isOfServingPod(String path) {
+        return cluster.all(Pod.class).stream()
+                .filter(FakeCluster::isReady)
+                .anyMatch(pod -> path.endsWith("/" + pod.getMetadata().getName() + "/eviction"));
+    }
+
+    private void apply(String moreOfPool) {
+        String pool = "replicas: %d, storage: {size: %dGi}%s".formatted(replicas, gibibytes, moreOfPool);
+        cluster.apply(FakeCluster.CART.replace("replicas: 3", pool)
                 + "  replaceLostDisksAfter: 1m\n"
                 + "  replication: {factor: %d, readQuorum: %d, writeQuorum: %d}\n".formatted(quorum.toArray()));
+    }
+
+    private void stopWebhook() {
+        log.add("stop the webhook");
+        isWebhookDown = true;
+        cluster.admitBy(Webhook.DOWN);
     }
 
     private void restart() {
@@ -223,6 +296,8 @@ final class DrainStory {
         log.add("faults end");
         down.forEach(host -> cluster.hosts().power(host, true));
         down.clear();
+        isWebhookDown = false;
+        cluster.admitBy(webhook);
         cluster.nodes().answersAgain();
         checker.unreachable.clear();
         checker.hinted.forEach(write -> cluster.nodes().holdsNeededHints(write.holder(), false));
@@ -281,9 +356,20 @@ final class DrainStory {
         }));
     }
 
+    private void passUntilRefusal() {
+        int refused = 1 + random.nextInt(4);
+        log.add("pass with the refusal of write " + refused);
+        pass(cluster, cluster.operator((operator, request, write) -> {
+            if (write == refused) {
+                throw FakeOperator.refusal(403, "exceeded quota");
+            }
+        }));
+    }
+
+    /** No budget follows a fault while the webhook is down. */
     private boolean wholePass(FakeOperator operator) {
         log.add("pass");
-        boolean isWhole = pass(cluster, operator);
+        boolean isWhole = pass(cluster, operator) && !isWebhookDown;
         if (isWhole) {
             checker.unseen.clear();
         }

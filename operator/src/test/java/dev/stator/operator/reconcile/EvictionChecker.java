@@ -8,6 +8,7 @@ import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -95,6 +96,9 @@ final class EvictionChecker {
         Optional<DiskId> evicted = cluster.nodes().diskOf(node);
         if (evicted.isEmpty() || pod(node).orElseThrow().getStatus() == null) {
             return; // it does not run
+        }
+        if (cluster.all(StatefulSet.class).isEmpty()) {
+            violations.add("no StatefulSet replaces the evicted pod " + node);
         }
         Set<DiskId> absent = absent(ring, false);
         absent.add(evicted.get());

@@ -7,7 +7,6 @@ import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeOperator;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -51,7 +50,7 @@ class GrowingVolumesTest {
 
     @Test
     void impossibleGrowthIsAWarningAndStopsNoRollout() {
-        forbidGrowth();
+        cluster.forbidGrowth();
         cluster.applyAndRest(LARGER);
 
         assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
@@ -103,7 +102,7 @@ class GrowingVolumesTest {
     /** A local volume cannot grow, but the next one can be larger. */
     @Test
     void newVolumesHaveTheNewSizeWhereOldOnesCannotGrow() {
-        forbidGrowth();
+        cluster.forbidGrowth();
         cluster.applyAndRest(LARGER);
 
         cluster.applyAndRest(LARGER.replace("replicas: 3", "replicas: 4"));
@@ -157,20 +156,6 @@ class GrowingVolumesTest {
         assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
         assertThat(cluster.status().clusterId())
                 .isEqualTo(cluster.store().getMetadata().getUid());
-    }
-
-    private void forbidGrowth() {
-        StorageClass standard = cluster.api()
-                .storage()
-                .v1()
-                .storageClasses()
-                .withName("standard")
-                .get();
-        cluster.api()
-                .resource(new StorageClassBuilder(standard)
-                        .withAllowVolumeExpansion(false)
-                        .build())
-                .update();
     }
 
     private PersistentVolumeClaim volume(String name) {

@@ -43,6 +43,31 @@ class KeptVolumesTest {
     }
 
     @Test
+    void manifestFromBeforeAMoveToAnotherPoolIsToldWhichPoolItLacks() {
+        cluster.applyAndRest(CART.replace("std", "gen2"));
+        cluster.delete();
+
+        cluster.applyAndRest(CART);
+        assertThat(cluster.condition("Progressing")).isEqualTo("False PoolMissing");
+        assertThat(cluster.condition("Degraded")).startsWith("True");
+        assertThat(cluster.message("Ready")).contains("pool gen2", "3 replicas");
+
+        cluster.applyAndRest(CART + "  - {name: gen2, replicas: 3}\n");
+        assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
+    }
+
+    @Test
+    void volumesOfAnotherStorageClassAreNamed() {
+        cluster.delete();
+
+        cluster.applyAndRest(CART.replace("replicas: 3", "replicas: 3, storage: {storageClassName: fast}"));
+
+        assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
+        assertThat(cluster.condition("Progressing")).isEqualTo("False OtherStorageClass");
+        assertThat(cluster.message("Progressing")).contains("data-cart-std-0 (standard)", "Move to a new pool");
+    }
+
+    @Test
     void otherSettingsAreRefusedAndNoObjectIsTouched() {
         cluster.delete();
         List<String> kept = volumes();

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.operator.fake.FakeHosts.Volumes;
 import dev.stator.operator.fake.FakeOperator;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -29,6 +32,47 @@ class LostHostsTest {
         assertThat(claims()).isEqualTo(claims);
         assertThat(cluster.message("Degraded"))
                 .contains("its volume is on host a1, whose Node is deleted", "kubectl delete pvc data-cart-std-0");
+    }
+
+    @Test
+    void diskThatItsHostCannotMountIsNamedWithTheCommands() {
+        List<String> claims = start(Volumes.LOCAL, HEALING);
+        cluster.nodes().breaks("cart-std-0");
+        cluster.settle();
+        Pod pod = cluster.api().pods().withName("cart-std-0").get();
+        pod.getStatus()
+                .getContainerStatuses()
+                .get(0)
+                .setState(new ContainerStateBuilder()
+                        .withNewWaiting(null, "ContainerCreating")
+                        .build());
+        cluster.api().resource(pod).updateStatus();
+        String disk = cluster.api()
+                .persistentVolumeClaims()
+                .withName("data-cart-std-0")
+                .get()
+                .getSpec()
+                .getVolumeName();
+        cluster.api()
+                .resource(new EventBuilder()
+                        .withNewMetadata()
+                        .withName("mount")
+                        .endMetadata()
+                        .withNewInvolvedObject()
+                        .withUid(pod.getMetadata().getUid())
+                        .endInvolvedObject()
+                        .withType("Warning")
+                        .withReason("FailedMount")
+                        .withMessage("MountVolume.NewMounter initialization failed for volume \"" + disk
+                                + "\" : path does not exist")
+                        .build())
+                .create();
+
+        restFor(Duration.ofDays(1));
+
+        assertThat(claims()).isEqualTo(claims);
+        assertThat(cluster.message("Degraded"))
+                .contains("FailedMount", "path does not exist", "kubectl delete pvc data-cart-std-0");
     }
 
     @Test

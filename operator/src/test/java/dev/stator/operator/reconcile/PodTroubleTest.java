@@ -85,6 +85,32 @@ class PodTroubleTest {
                 .isEmpty();
     }
 
+    @Test
+    void failingInitContainerIsNamed() {
+        Pod pod = pod("{name: node, ready: false, state: {waiting: {reason: PodInitializing}}}");
+        assertThat(PodTrouble.of(pod, Optional.empty(), false)).isEmpty();
+
+        pod.getStatus().setInitContainerStatuses(pod("""
+                {name: done, ready: true, state: {terminated: {exitCode: 0}}, lastState: {terminated: {exitCode: 1}}},
+                {name: mesh, ready: false, state: {terminated: {exitCode: 1, reason: Error, message: no iptables}}}
+                """).getStatus().getContainerStatuses());
+
+        assertThat(PodTrouble.of(pod, Optional.empty(), false))
+                .hasValue("its init container mesh fails: Error: no iptables");
+    }
+
+    @Test
+    void sidecarIsNotTakenForTheNode() {
+        String node = "{name: node, ready: true, started: true, state: {running: {}}}";
+        String running = "{name: proxy, ready: false, started: true, state: {running: {}}}, ";
+
+        assertThat(trouble("{name: proxy, ready: false, lastState: {terminated: {reason: OOMKilled}}}, " + node))
+                .hasValue("its container proxy fails: OOMKilled: it used more memory than its own limit");
+        assertThat(trouble(running + node)).hasValue("the node is ready, but its container proxy is not");
+        assertThat(trouble(running + "{name: node, ready: false, started: false, state: {running: {}}}"))
+                .isEmpty();
+    }
+
     private static VolumeHost host(VolumeHost.State state) {
         return new VolumeHost("worker-3", state);
     }

@@ -36,6 +36,8 @@ class StoppedStoreTest {
                         "Secret/cart-ca-key",
                         "ConfigMap/cart-ring",
                         "StatefulSet/cart-std");
+        assertThat(EndState.of(cluster)).doesNotContainKey("PodDisruptionBudget/cart");
+        assertThat(cluster.writesOfAPass()).isEmpty();
         assertThat(cluster.condition("Ready")).isEqualTo("False Stopped");
         assertThat(cluster.condition("Progressing")).isEqualTo("False Stopped");
         assertThat(cluster.condition("Degraded")).isEqualTo("False Stopped");
@@ -55,6 +57,15 @@ class StoppedStoreTest {
         assertThat(cluster.events())
                 .contains("Normal Stopping", "Normal Stopped", "Normal Starting")
                 .noneMatch(event -> event.startsWith("Warning"));
+    }
+
+    @Test
+    void budgetOfAStoppedStoreStaysWhileItRecordsAHolderOfHints() {
+        cluster.nodes().holdsNeededHints(cluster.nodes().diskOf("cart-std-1").orElseThrow(), true);
+
+        cluster.applyAndRest(CART.replace("spec:", STOPPED));
+
+        assertThat(EndState.of(cluster).get("PodDisruptionBudget/cart")).contains("hint-holders", "cart-std-1");
     }
 
     @Test

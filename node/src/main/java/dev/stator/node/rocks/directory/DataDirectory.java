@@ -166,8 +166,16 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static FileChannel locked(Path directory) throws IOException {
-        FileChannel channel =
-                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        Path file = directory.resolve("lock");
+        Path existing = Files.exists(file) ? file : directory;
+        if (!Files.isWritable(existing)) {
+            throw new DataDirectoryException(
+                    "the user of this process may not write " + existing + ", which belongs to user "
+                            + Files.getOwner(existing).getName()
+                            + ": run the node as that user (runAsUser), give the files to the"
+                            + " new one (fsGroup or chown), or mount the disk writable");
+        }
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable FileLock held;
         try {
             held = channel.tryLock();

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>The decision holds for the recorded ring and for the next one, and the budget is written before that ring. It is
- * written only if it is still as it was read, which the eviction of a selected pod prevents. The eviction of an exempt
+ * written only if it is still as it was read, which the eviction of a ready, selected pod prevents. The eviction of an exempt
  * pod leaves no trace there, so a pod becomes exempt only as if all that lose their exemption were gone.
  */
 public final class Absences {
@@ -219,6 +219,11 @@ public final class Absences {
         Set<String> exempt = nonMembers();
         exempt.addAll(replaced);
         return closedExcept(exempt);
+    }
+
+    /** Returns the budget for a time in which some pods have no StatefulSet that would replace them. */
+    public Budget closedForAll() {
+        return new Budget(OptionalInt.of(Budget.ALL), Set.of(), hintHolders);
     }
 
     public Budget closedExcept(Set<String> exempt) {

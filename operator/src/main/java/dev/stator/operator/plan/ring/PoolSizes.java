@@ -1,6 +1,7 @@
 package dev.stator.operator.plan.ring;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
@@ -58,6 +59,19 @@ public final class PoolSizes {
             }
         });
         return empty;
+    }
+
+    /** Returns what to do if the ring has members in a pool that neither the resource nor a StatefulSet describes. */
+    public static Optional<Hold> missing(KeyValueStore store, Observed seen, SortedMap<String, Integer> sizes) {
+        SortedMap<String, Integer> missing = new TreeMap<>(sizes);
+        store.getSpec().nodePools().forEach(pool -> missing.remove(pool.name()));
+        missing.keySet().removeAll(seen.pools().keySet());
+        return missing.entrySet().stream()
+                .findFirst()
+                .map(pool -> Hold.stuck(
+                        "PoolMissing",
+                        "the ring has members in pool %s, which has no StatefulSet: add that pool with %d replicas to spec.nodePools, so that its nodes start on their retained volumes"
+                                .formatted(pool.getKey(), pool.getValue())));
     }
 
     /** The pool in a node's name {@code <store>-<pool>-<ordinal>}. */

@@ -28,7 +28,9 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -212,8 +214,28 @@ public final class Conditions {
         } else if (!plan.isAtRest()) {
             return yes("Working", "a change is in progress");
         } else {
-            return no("AtRest", "the store matches its spec");
+            return otherStorageClass().orElse(no("AtRest", "the store matches its spec"));
         }
+    }
+
+    /** A retained claim keeps its class, whatever the new resource asks for. */
+    private Optional<ConditionValue> otherStorageClass() {
+        Map<String, String> wanted = new HashMap<>();
+        for (NodePool pool : store.getSpec().nodePools()) {
+            Optional.ofNullable(pool.storage().storageClassName()).ifPresent(name -> store.nodes().stream()
+                    .filter(slot -> slot.pool().equals(pool.name()))
+                    .forEach(slot -> wanted.put(slot.name(), name)));
+        }
+        List<String> others = seen.volumes().stream()
+                .filter(volume -> wanted.containsKey(volume.node())
+                        && !volume.storageClass().orElse("").equals(wanted.get(volume.node())))
+                .map(volume -> volume.name() + " (" + volume.storageClass().orElse("none") + ")")
+                .toList();
+        return Optional.of(no(
+                        "OtherStorageClass",
+                        "these volumes keep another StorageClass than their pool names: " + Obstacles.listed(others)
+                                + "; to change it, see \"Move to a new pool\" in docs/DRAINS.md"))
+                .filter(any -> !others.isEmpty());
     }
 
     private ConditionValue degraded() {
