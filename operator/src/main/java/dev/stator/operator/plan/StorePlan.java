@@ -62,7 +62,7 @@ public record StorePlan(
                 sizes,
                 PoolSizes.empty(store, seen, sizes),
                 ring,
-                RolloutDecision.decide(seen, absences, templates),
+                new Rollout(seen, absences, templates).decide(),
                 RollbackDecision.decide(store, seen),
                 ForcedRemoval.of(store, seen.ring()),
                 PlanApproval.of(store, seen),
@@ -133,7 +133,7 @@ public record StorePlan(
     /** Returns whether the newest template has shown that it works, and no pod of the store is being replaced. */
     public boolean endsUpgradeTurn(Observed seen) {
         return rollout instanceof RolloutDecision.Done
-                        && (seen.areMembersReady() || ImpairedRollout.areFewBroken(seen, absences))
+                        && (seen.areMembersReady() || Rollout.areFewBroken(seen, absences))
                 || rollout.does(RolloutDecision.Meanwhile.END_TURN);
     }
 

@@ -87,8 +87,9 @@ class RolloutDecisionTest {
     void poolWithoutAStatefulSetAndPodsDoesNotStopTheRollout() {
         Scene scene = Scene.serving().pod(2, "old", true);
 
-        RolloutDecision decision = RolloutDecision.decide(
-                scene.seen(), scene.absences(), Map.of("std", Scene.TEMPLATE, "big", Scene.TEMPLATE));
+        RolloutDecision decision = new Rollout(
+                        scene.seen(), scene.absences(), Map.of("std", Scene.TEMPLATE, "big", Scene.TEMPLATE))
+                .decide();
 
         assertThat(((RolloutDecision.Replace) decision).pods().get(0).name()).isEqualTo(Scene.node(2));
     }

@@ -263,7 +263,7 @@ public final class Scene {
     }
 
     RolloutDecision decideRollout() {
-        return RolloutDecision.decide(seen(), absences(), Map.of("std", TEMPLATE));
+        return new Rollout(seen(), absences(), Map.of("std", TEMPLATE)).decide();
     }
 
     /** Returns the same ring one epoch later. */

@@ -96,7 +96,8 @@ public final class Absences {
         return Optional.ofNullable(seen.reports().get(node));
     }
 
-    private boolean isReady(String node) {
+    /** Returns whether the node's pod is ready and not being evicted, and runs on the disk that the ring knows. */
+    public boolean isReady(String node) {
         return seen.isReady(node)
                 && !seen.budget().evicted().contains(node)
                 && report(node).stream()
@@ -156,10 +157,12 @@ public final class Absences {
 
     private String describe(String node) {
         return impairment(node).describe(node)
-                + Optional.ofNullable(seen.pods().get(node))
-                        .flatMap(NodePod::trouble)
-                        .map(why -> " (" + why + ")")
-                        .orElse("");
+                + trouble(node).map(why -> " (" + why + ")").orElse("");
+    }
+
+    /** Returns why Kubernetes does not run the node, or why the operator gets no answer from it. */
+    public Optional<String> trouble(String node) {
+        return Optional.ofNullable(seen.pods().get(node)).flatMap(NodePod::trouble);
     }
 
     /** Returns whether the other owners of the node's partitions have every acknowledged write, and not as hints. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Relates a ring to the pods that are ready: which partitions can be read and written, and how even the shares are. */
@@ -30,14 +31,14 @@ public final class RingHealth {
     private final SortedMap<DiskId, Double> target;
     private final SortedMap<DiskId, Double> actual;
 
-    public RingHealth(RingState ring, Observed seen) {
+    /** @param isReady tells by its name whether a node serves. It may follow a newer ring */
+    public RingHealth(RingState ring, Observed seen, Predicate<String> isReady) {
         this.ring = ring;
         this.seen = seen;
         for (Member member : Members.present(ring)) {
-            NodePod pod = seen.pods().get(member.name());
             NodeReport report = seen.reports().get(member.name());
             boolean isItself = report == null || report.diskId().equals(member.id());
-            if (pod != null && pod.isReady() && isItself) {
+            if (isReady.test(member.name()) && isItself) {
                 ready.add(member.id());
             }
         }

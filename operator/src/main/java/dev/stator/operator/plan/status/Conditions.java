@@ -85,7 +85,7 @@ public final class Conditions {
         this.plan = plan;
         this.before = before;
         this.now = now;
-        this.live = seen.ring().map(ring -> new RingHealth(ring, seen));
+        this.live = seen.ring().map(ring -> new RingHealth(ring, seen, plan.absences()::isReady));
         this.isBlind = plan.refused().isPresent()
                 && seen.ring().isEmpty()
                 && ConditionValue.find(before, "RingStable")

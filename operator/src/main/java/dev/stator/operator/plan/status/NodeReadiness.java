@@ -2,9 +2,10 @@ package dev.stator.operator.plan.status;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.plan.StorePlan;
+import dev.stator.operator.plan.absence.Absences;
+import dev.stator.operator.plan.absence.Impairment;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
-import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.RingHealth;
 import dev.stator.operator.plan.ring.PoolSizes;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of a store that do not serve, in words.
@@ -41,6 +41,8 @@ record NodeReadiness(
             KeyValueStore store, Observed seen, StorePlan plan, Optional<RingHealth> live, Instant now) {
         Optional<Set<String>> members = seen.ring().map(Members::names);
         Set<String> owners = live.map(RingHealth::owners).orElse(Set.of());
+        Absences absences = plan.absences();
+        List<String> quarantined = absences.with(Impairment.QUARANTINED);
         List<String> notReady = new ArrayList<>();
         List<String> notStarted = new ArrayList<>();
         boolean isOwnerMissing = false;
@@ -50,11 +52,11 @@ record NodeReadiness(
             all += size;
             for (int ordinal = 0; ordinal < size; ordinal++) {
                 String name = store.getMetadata().getName() + "-" + pool + "-" + ordinal;
-                NodePod pod = seen.pods().get(name);
-                if (pod != null && pod.isReady()) {
+                if (absences.isReady(name)) {
                     continue;
                 }
-                Optional<String> trouble = trouble(seen, name, pod);
+                Optional<String> trouble =
+                        quarantined.contains(name) ? Optional.of("quarantined") : absences.trouble(name);
                 if (members.isEmpty() || members.get().contains(name)) {
                     notReady.add(name + trouble.map(why -> " (" + why + ")").orElse(""));
                     isOwnerMissing |= owners.contains(name);
@@ -85,14 +87,6 @@ record NodeReadiness(
                 .map(NodePod::name)
                 .sorted()
                 .toList();
-    }
-
-    private static Optional<String> trouble(Observed seen, String node, @Nullable NodePod pod) {
-        NodeReport report = seen.reports().get(node);
-        if (report != null && report.quarantine().isPresent()) {
-            return Optional.of("quarantined");
-        }
-        return pod == null ? Optional.empty() : pod.trouble();
     }
 
     String message() {

@@ -64,7 +64,7 @@ public final class StatusReport {
         @Nullable KeyValueStoreStatus before = store.getStatus();
         List<Condition> conditionsBefore = before == null ? List.of() : before.conditions();
         Replication replication = store.getSpec().replication();
-        Optional<RingHealth> live = seen.ring().map(ring -> new RingHealth(ring, seen));
+        Optional<RingHealth> live = seen.ring().map(ring -> new RingHealth(ring, seen, plan.absences()::isReady));
         List<Condition> conditions = Conditions.of(store, seen, plan, certificates, conditionsBefore, now);
         Condition ready = ConditionValue.find(conditions, "Ready").orElseThrow();
         return new KeyValueStoreStatus(
