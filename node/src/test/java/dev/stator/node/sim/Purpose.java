@@ -177,6 +177,8 @@ enum Purpose {
         swarm.faults.putAll(some(chance, 0.4, 2 * SECONDS, Faults.SCARCE_DISKS));
         if (chance.happens(0.3)) {
             swarm.faults = some(chance, 1, SECONDS, Faults.FREED_DISKS);
+            swarm.thinkNanos = 40 * MILLIS;
+            swarm.chaosNanos = 15 * SECONDS;
             swarm.hintBytesMax = Swarm.HINT_BYTES_USUALLY;
         }
     }

@@ -55,8 +55,9 @@ final class PatchMutants {
                             "!passedOver.add(owner)"),
             breaking("rule 41: a freed disk takes its turn later", "patch is applied as soon as a disk has space")
                     .among("freed-disks")
-                    .foundBy(1)
-                    .in("coordinator/WriteScope", "NEWS_OF_SPACE_MILLIS = 500", "NEWS_OF_SPACE_MILLIS = 0"));
+                    .foundBy(807)
+                    .in("coordinator/WriteScope", "NEWS_OF_SPACE_MILLIS = 500", "NEWS_OF_SPACE_MILLIS = 0")
+                    .in("membership/Membership", "isFreed && index", "false && index"));
 
     private PatchMutants() {}
 }
