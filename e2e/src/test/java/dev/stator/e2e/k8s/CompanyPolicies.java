@@ -61,8 +61,10 @@ final class CompanyPolicies {
               clientConfig: {service: {namespace: company, name: webhook}, caBundle: %s}
               namespaceSelector: {matchLabels: {policies: company}}
               objectSelector: {matchLabels: {app.kubernetes.io/name: stator}}
+              matchConditions: # the controller of Deployments would undo each stamp
+              - {name: not-replica-sets, expression: "request.kind.kind != 'ReplicaSet'"}
               rules:
-              - {operations: [CREATE, UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*"]}
+              - {operations: [CREATE, UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*"], scope: Namespaced}
             """;
 
     /** The client pod may connect to anything, so that only the store's own policy can refuse it. */
