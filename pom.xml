@@ -38,7 +38,7 @@
     <fabric8.version>7.9.0</fabric8.version> <!-- keeps the major version that the operator SDK is built with -->
     <helm.version>0.0.21</helm.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version> <!-- the newest one for which all of its modules exist -->
+    <jackson.version>2.23.0</jackson.version> <!-- the newest one for which all of its modules exist -->
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -48,7 +48,7 @@
     <openapi-validator.version>2.46.1</openapi-validator.version> <!-- Version 3 needs Java 21. -->
     <palantir.version>2.83.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>

@@ -55,7 +55,7 @@ class PlatformIT {
 
     @AfterEach
     void deleteStores() {
-        installed.deleteNamespaces("eu", "us", "bucket", "helm", "again", "user");
+        installed.deleteNamespaces("eu", "rescue", "us", "bucket", "helm", "again", "user");
     }
 
     @AfterAll
@@ -94,18 +94,23 @@ class PlatformIT {
 
         Load.Result backedUp = load.awaitMore();
         eu.script(Readme.ofBackups("Back up now").get(0));
-        Kubectl us = company.openNamespace("us");
-        bucket.writeSecret(us, Bucket.SECRET_KEY);
+        Kubectl rescue = company.openNamespace("rescue");
+        bucket.writeSecret(rescue, Bucket.SECRET_KEY);
         KubernetesStore restored = KubernetesStore.ready(
-                us, ONE_NODE + "  restoreFrom: {source: s3://backups/cart, secretName: s3}\n", installed.clientImage());
+                rescue,
+                ONE_NODE + "  restoreFrom: {source: s3://backups/cart, secretName: s3}\n",
+                installed.clientImage());
         load.assertReadable(backedUp, restored.client());
+        installed.deleteNamespaces("rescue");
 
-        restored.patch("{restoreFrom: null}");
-        RegionsIT.link(store, restored);
+        String withoutBackup = ONE_NODE.replaceFirst("(?s)  backup:.*keep: 7\n", "");
+        KubernetesStore linked =
+                KubernetesStore.ready(company.openNamespace("us"), withoutBackup, installed.clientImage());
+        RegionsIT.link(store, linked);
         Load.Result written = load.stop();
         load.assertReadable(written, store.client());
         Eventually.byKubectl("the writes in the linked store")
-                .untilAsserted(() -> load.assertReadable(written, restored.client()));
+                .untilAsserted(() -> load.assertReadable(written, linked.client()));
     }
 
     private void leavingPoolKeepsItsPods(KubernetesStore store) throws IOException {

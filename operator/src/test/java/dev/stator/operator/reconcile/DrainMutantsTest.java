@@ -31,10 +31,10 @@ class DrainMutantsTest {
                     .foundBy(0)
                     .in(ABSENCES, "(int) selected - 1", "(int) selected - 2"),
             breaking(SECOND_OWNER, "silent node counts as an owner")
-                    .foundBy(0)
+                    .foundBy(20)
                     .in(ABSENCES, "impaired.put(node, Impairment.SILENT);", ""),
             breaking(SECOND_OWNER, "node that is cut off counts as an owner")
-                    .foundBy(0)
+                    .foundBy(6)
                     .in(ABSENCES, "impaired.put(node, Impairment.CUT_OFF);", ""),
             breaking(SECOND_OWNER, "lost disk counts as an owner")
                     .foundBy(0)
@@ -43,14 +43,14 @@ class DrainMutantsTest {
                     .foundBy(0)
                     .in(ABSENCES, "owned.apart(absent, healthy,", "owned.apart(Set.of(), healthy,"),
             breaking(SECOND_OWNER, "failed pod ends no exemption")
-                    .foundBy(0)
+                    .foundBy(2)
                     .in("reconcile/BudgetWriter", "!failed.add(pod) || last == null", "true"),
-            breaking(LAST_COPY, "hints do not count").foundBy(0).in(ABSENCES, "hintHolders.add(node);", ""),
+            breaking(LAST_COPY, "hints do not count").foundBy(1).in(ABSENCES, "hintHolders.add(node);", ""),
             breaking(REFUSED, "StatefulSet is deleted without a dry run")
                     .foundBy(0)
                     .in("reconcile/VolumeSizes", "api.dryRuns().requireAdmitted(set);", ""),
             breaking(REFUSED, "pod is evicted without a dry run")
-                    .foundBy(0)
+                    .foundBy(17)
                     .in("reconcile/DisruptiveStep", "api.dryRuns()::requireSuccessorAdmitted", "pod -> {}"),
             breaking(REFUSED, "budget stays open without a StatefulSet")
                     .foundBy(0)
