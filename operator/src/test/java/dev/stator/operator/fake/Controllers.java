@@ -192,7 +192,10 @@ final class Controllers {
             String name = pod.getMetadata().getName();
             boolean isOurs = pod.getMetadata().getOwnerReferences().stream()
                     .anyMatch(owner -> owner.getUid().equals(set.getMetadata().getUid()));
-            if (isOurs && Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) >= replicas) {
+            boolean isAdopted = pod.getMetadata().getOwnerReferences().isEmpty()
+                    && name.matches(set.getMetadata().getName() + "-[0-9]+")
+                    && pod.getMetadata().getLabels().containsKey(Names.CLUSTER_ID);
+            if ((isOurs || isAdopted) && Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) >= replicas) {
                 client.resource(pod).delete();
             }
         }

@@ -276,7 +276,7 @@ public final class FakeNodes implements Nodes {
                             TransferRate.NONE,
                             disk.isQuarantined() ? Optional.of("its disk went back") : Optional.empty(),
                             unreachable(node.name(), disk),
-                            Optional.of(disk.report(hints)),
+                            Optional.of(disk.report(withNeededHints.contains(disk.diskId()) ? hints + 1 : hints)),
                             links.apply(node.name()))));
         }
         Optional<Runnable> afterwards = onceAnswered;

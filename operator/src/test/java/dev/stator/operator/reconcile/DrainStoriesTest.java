@@ -44,6 +44,6 @@ class DrainStoriesTest {
     @MethodSource("seedsOfToday")
     @Tag("long")
     void neitherDoesOneInTheStoriesOfToday(int seed) {
-        DrainStory.play(seed, seed % 12 == 0 ? 18 : 0);
+        DrainStory.play(seed, seed % 12 == 0 ? 18 : 0); // -Ddrains.first=SEED -Ddrains.seeds=1 plays both sizes
     }
 }

@@ -198,6 +198,7 @@ final class DrainStory {
             pickServing().ifPresent(node -> {
                 log.add("wipe " + node);
                 checker.unseen.add(node);
+                cluster.nodes().diskOf(node).ifPresent(checker.wiped::add);
                 cluster.replaceDisk(node);
             });
         }

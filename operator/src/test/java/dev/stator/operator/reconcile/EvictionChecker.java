@@ -43,6 +43,9 @@ final class EvictionChecker {
     /** The nodes with faults since the last whole pass began. */
     final Set<String> unseen = new HashSet<>();
 
+    /** The disks that were lost with their pods. No eviction has caused that, even if no new pod follows. */
+    final Set<DiskId> wiped = new HashSet<>();
+
     EvictionChecker(FakeCluster cluster) {
         this.cluster = cluster;
         cluster.beforeEviction(this::check);
@@ -77,7 +80,8 @@ final class EvictionChecker {
                     && !unreachable.contains(member.name())
                     && pod(member.name()).filter(FakeCluster::isReady).isPresent();
             boolean isUnseen = unseen.contains(member.name())
-                    && pod(member.name()).map(Pod::getStatus).isPresent();
+                    && (wiped.contains(member.id())
+                            || pod(member.name()).map(Pod::getStatus).isPresent());
             if (ring.removed().contains(member.id()) || !serves && (withUnseen || !isUnseen)) {
                 absent.add(member.id());
             }
