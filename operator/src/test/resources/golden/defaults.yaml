@@ -132,6 +132,7 @@ spec:
         stator.dev/template: "e6f240a3ab9a43ed"
         stator.dev/asked: "0c4587d46b7a80c0"
         stator.dev/common: "d42f10527062a870"
+        kubectl.kubernetes.io/default-container: "node"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"

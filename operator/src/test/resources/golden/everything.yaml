@@ -196,6 +196,7 @@ spec:
         stator.dev/template: "d2aca69fae58e119"
         stator.dev/asked: "e736d8eec47e2e54"
         stator.dev/common: "3c36208c531e45d3"
+        kubectl.kubernetes.io/default-container: "node"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"
@@ -472,6 +473,7 @@ spec:
         stator.dev/template: "ad9e43cd28ab234e"
         stator.dev/asked: "6c5ce6cfc7964d8f"
         stator.dev/common: "3c36208c531e45d3"
+        kubectl.kubernetes.io/default-container: "node"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp"
       labels:
         app.kubernetes.io/component: "node"

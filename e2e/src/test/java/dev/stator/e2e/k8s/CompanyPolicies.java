@@ -64,7 +64,8 @@ final class CompanyPolicies {
               matchConditions: # the controller of Deployments would undo each stamp
               - {name: not-replica-sets, expression: "request.kind.kind != 'ReplicaSet'"}
               rules:
-              - {operations: [CREATE, UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*"], scope: Namespaced}
+              - {operations: [CREATE, UPDATE], apiGroups: ["*"], apiVersions: ["*"], resources: ["*"],
+                 scope: Namespaced}
             """;
 
     /** The client pod may connect to anything, so that only the store's own policy can refuse it. */

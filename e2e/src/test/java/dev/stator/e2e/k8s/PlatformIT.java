@@ -170,8 +170,8 @@ class PlatformIT {
         assertThat(kubectl.jsonIfThere("poddisruptionbudget/cart")).isEmpty();
         kubectl.script("""
                 disk=$(kubectl get pvc data-cart-std-0 -o jsonpath={.spec.volumeName})
-                kubectl get pv $disk -o yaml | sed 's/hostPath:/local:/; /type: Directory/d; s#path: /.*#path: /reimaged#
-                  /resourceVersion:/d; /^  uid:/d' > reimaged.yaml
+                kubectl get pv $disk -o yaml | sed 's/hostPath:/local:/; /type: Directory/d
+                  s#path: /.*#path: /reimaged#; /resourceVersion:/d; /^  uid:/d' > reimaged.yaml
                 kubectl delete pv $disk --wait=false
                 kubectl patch pv $disk -p '{"metadata": {"finalizers": null}}'
                 kubectl create -f reimaged.yaml

@@ -67,11 +67,11 @@ class ProductionIT {
         });
     }
 
-    /** The first container of each pod has curl. Its exit codes 7 and 28 mean that it has no connection. */
+    /** The client and the injected sidecar have curl. Its exit codes 7 and 28 mean that it has no connection. */
     private static List<Integer> openPorts(Kubectl kubectl, String pod, String address) {
         String script = "for port in 7000 7001 8443 9090; do curl -sk -o /dev/null -m 5 https://" + address
                 + ":$port; case $? in 7 | 28) ;; *) echo $port ;; esac; done";
-        return kubectl.run("exec", pod, "--", "sh", "-c", script)
+        return kubectl.run("exec", pod, "-c", pod.equals("client") ? "curl" : "mesh", "--", "sh", "-c", script)
                 .lines()
                 .map(Integer::valueOf)
                 .toList();

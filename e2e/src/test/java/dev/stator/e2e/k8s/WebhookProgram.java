@@ -28,7 +28,8 @@ final class WebhookProgram {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SIDECAR = """
             {"name": "mesh", "image": "%s", "command": ["sh", "-c", "trap exit TERM; while sleep 1; do :; done"],
-             "securityContext": {"runAsUser": 1000, "allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}
+             "securityContext": {"runAsUser": 1000, "allowPrivilegeEscalation": false,
+               "capabilities": {"drop": ["ALL"]}}}
             """;
 
     private WebhookProgram() {}

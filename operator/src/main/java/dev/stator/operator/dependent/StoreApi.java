@@ -221,7 +221,9 @@ public final class StoreApi {
         patch("annotations", name, null);
     }
 
-    /** Records how webhooks have changed the writes so far; a conflict if the resource has changed since it was read. */
+    /**
+     * Records how webhooks have changed the writes so far; a conflict if the resource has changed since it was read.
+     */
     public void recordAdmittedChanges() {
         String text = admitted.text();
         if (!text.equals(AdmittedChanges.recorded(store))) {

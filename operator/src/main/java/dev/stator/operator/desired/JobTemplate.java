@@ -47,8 +47,6 @@ import org.jspecify.annotations.Nullable;
 public record JobTemplate(KeyValueStore store, String image, Platform platform, StoreAddress address, List<Pod> nodes) {
     static final Quantity TMP = new Quantity("2Gi");
 
-    private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
-
     /** No controller sets this condition, so a Service that selects the labels of nodes sends no client here. */
     private static final PodReadinessGate NEVER_READY = new PodReadinessGate("stator.dev/serves-clients");
 
@@ -98,7 +96,7 @@ public record JobTemplate(KeyValueStore store, String image, Platform platform, 
         StoreObjects.common(store).labels().forEach(labels::putIfAbsent);
         StoreObjects.common(store).annotations().forEach(annotations::putIfAbsent);
         annotations.put(StoreObjects.SAFE_TO_EVICT, "tmp");
-        annotations.put(DEFAULT_CONTAINER, JobRun.CONTAINER);
+        annotations.put(StoreObjects.DEFAULT_CONTAINER, JobRun.CONTAINER);
         Optional.ofNullable(own.metadata()).ifPresent(metadata -> {
             labels.putAll(metadata.labels());
             annotations.putAll(metadata.annotations());

@@ -43,6 +43,9 @@ public final class StoreObjects {
      */
     static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
+    /** Lets {@code kubectl logs} choose this container, and not one that a webhook has put first. */
+    static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
+
     private final KeyValueStore store;
     private final Names names;
     private final String clusterId;
@@ -176,6 +179,7 @@ public final class StoreObjects {
         annotations.put(Names.TEMPLATE, hash);
         annotations.put(Names.ASKED, asked(pool)); // from here on, nothing is in the hash
         annotations.put(Names.COMMON, commonSettings(store, clusterId, image));
+        annotations.putIfAbsent(DEFAULT_CONTAINER, Names.NODE);
         annotations.putIfAbsent(SAFE_TO_EVICT, "tmp");
         template.getMetadata().getLabels().put(Names.IN_SERVICE, "true");
         return new StatefulSetBuilder()

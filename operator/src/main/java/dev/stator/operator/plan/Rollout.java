@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  *       template whose pods do not start costs one node.
  *   <li>Outdated pods that are not ready serve no request, and go first, so that such a template can be corrected. One
  *       that may hold a last copy stays while its host is cordoned, since only that pod holds up the drain.
- *   <li>A group of pods that serve shares no partition with an impaired member, and takes part in no move. Together with
- *       the impaired members it is no larger than any group. The highest ordinal is the first, as with Kubernetes.
+ *   <li>A group of pods that serve shares no partition with an impaired member, and takes part in no move. Together
+ *       with the impaired members it is no larger than any group. The highest ordinal is the first, as with Kubernetes.
  *   <li>If only outdated pods that are silent or cut off are in the way, these are replaced where the budget allows it,
  *       since their template may be the cause.
  * </ol>

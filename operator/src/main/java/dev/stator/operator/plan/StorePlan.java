@@ -170,8 +170,8 @@ public record StorePlan(
     }
 
     /**
-     * Returns whether the store has a budget. Some upgrades of Kubernetes do not begin beside a closed one, so a stopped
-     * store has none, unless it must record which nodes hold hints.
+     * Returns whether the store has a budget. Some upgrades of Kubernetes do not begin beside a closed one, so a
+     * stopped store has none, unless it must record which nodes hold hints.
      */
     public boolean needsBudget(KeyValueStore store, Observed seen) {
         return !store.getSpec().stopped()

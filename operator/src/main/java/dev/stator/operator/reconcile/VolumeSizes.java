@@ -45,8 +45,8 @@ final class VolumeSizes {
     }
 
     /**
-     * Deletes StatefulSets that make other volumes, and takes them out of {@code wanted}. A StatefulSet never changes its
-     * claim template, so the next pass makes another one, which takes over the pods. A dry run shows first that
+     * Deletes StatefulSets that make other volumes, and takes them out of {@code wanted}. A StatefulSet never changes
+     * its claim template, so the next pass makes another one, which takes over the pods. A dry run shows first that
      * Kubernetes accepts it.
      *
      * @param wanted objects to write, each with its current version

@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The API server of fabric8 in memory, with functions that it lacks and the operator needs: preconditions of deletions,
- * fields that are fixed at creation, patches that remove fields, admission, dry runs, and volumes without a disk, which cannot grow. UIDs
- * count the objects of a name, so that two equal runs end alike.
+ * fields that are fixed at creation, patches that remove fields, admission, dry runs, and volumes without a disk, which
+ * cannot grow. UIDs count the objects of a name, so that two equal runs end alike.
  */
 final class FakeApi extends KubernetesCrudDispatcher {
     private static final ObjectMapper JSON = new ObjectMapper();

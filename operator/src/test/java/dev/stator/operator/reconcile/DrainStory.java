@@ -22,7 +22,10 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Plays seeded drains, faults and changes against a store, while {@link EvictionChecker} watches. In half of the stories a webhook changes all objects. A refused edit must delete nothing, and a pass at rest must write nothing. */
+/**
+ * Plays seeded drains, faults and changes against a store, while {@link EvictionChecker} watches. In half of the
+ * stories a webhook changes all objects. A refused edit must delete nothing, and a pass at rest must write nothing.
+ */
 final class DrainStory {
     private static final int STEPS = 60;
     private static final int PASSES_MAX = 100;

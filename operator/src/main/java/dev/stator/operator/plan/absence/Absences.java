@@ -43,8 +43,8 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>The decision holds for the recorded ring and for the next one, and the budget is written before that ring. It is
- * written only if it is still as it was read, which the eviction of a ready, selected pod prevents. The eviction of an exempt
- * pod leaves no trace there, so a pod becomes exempt only as if all that lose their exemption were gone.
+ * written only if it is still as it was read, which the eviction of a ready, selected pod prevents. The eviction of an
+ * exempt pod leaves no trace there, so a pod becomes exempt only as if all that lose their exemption were gone.
  */
 public final class Absences {
     private final Replication replication;

@@ -70,8 +70,9 @@ public final class PoolSizes {
                 .findFirst()
                 .map(pool -> Hold.stuck(
                         "PoolMissing",
-                        "the ring has members in pool %s, which has no StatefulSet: add that pool with %d replicas to spec.nodePools, so that its nodes start on their retained volumes"
-                                .formatted(pool.getKey(), pool.getValue())));
+                        "the ring has members in pool " + pool.getKey()
+                                + ", which has no StatefulSet: add that pool with " + pool.getValue()
+                                + " replicas to spec.nodePools, so that its nodes start on their retained volumes"));
     }
 
     /** The pool in a node's name {@code <store>-<pool>-<ordinal>}. */
