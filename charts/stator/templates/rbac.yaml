@@ -38,10 +38,9 @@
   verbs: [get, create, update, delete]
 # Its nodes, replaced as the PodDisruptionBudget lets them go or deleted if they do not start, and labelled while they are cut off.
 # Their volumes grow, and go with a lost host or with a store whose deletionPolicy is Delete.
-# The operator creates pods only as a dry run, to learn whether Kubernetes would accept the successor of one that it replaces.
 - apiGroups: [""]
   resources: [pods]
-  verbs: [get, list, watch, create, patch, delete]
+  verbs: [get, list, watch, patch, delete]
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]

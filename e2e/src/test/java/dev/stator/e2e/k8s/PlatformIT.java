@@ -55,7 +55,7 @@ class PlatformIT {
 
     @AfterEach
     void deleteStores() {
-        installed.deleteNamespaces("eu", "rescue", "us", "bucket", "helm", "again", "user");
+        installed.deleteNamespaces("eu", "rescue", "us", "bucket", "helm", "again", "refused", "user");
     }
 
     @AfterAll
@@ -154,6 +154,23 @@ class PlatformIT {
         }
 
         assertThat(store.client().get("breakfast")).isEqualTo("milk");
+    }
+
+    @Test
+    void podStaysIfPodSecurityWouldRefuseItsSuccessor() {
+        Kubectl kubectl = company.openNamespace("refused");
+        KubernetesStore store = KubernetesStore.withoutClient(kubectl, ONE_NODE);
+        store.awaitReady();
+        Map<String, KubernetesStore.Start> starts = store.starts();
+        kubectl.script(Readme.ofPlatform("Check pods before a restart").get(0));
+
+        store.editPool("template/patch", "{\"spec\": {\"hostPID\": true}}");
+        store.awaitMessage("Degraded", "RefusedByKubernetes", "violates PodSecurity");
+        assertThat(store.starts()).isEqualTo(starts);
+
+        store.editPool("template/patch", "{\"spec\": {\"dnsPolicy\": \"ClusterFirst\"}}");
+        store.awaitReplacement("cart-std-0", starts);
+        kubectl.run("delete", "clusterrole,clusterrolebinding", "stator-dry-runs");
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * that of a write is. Blocks.
  */
 public final class DryRuns {
-    /** The present pod still counts towards a quota, and the role of an older operator may create no pods. */
+    /** The present pod still counts towards a quota, and the operator may create pods only if a user allows it. */
     private static final Pattern SAYS_NOTHING_OF_A_POD = Pattern.compile("exceeded quota|cannot create resource");
 
     private final KubernetesClient client;
