@@ -25,7 +25,7 @@ final class PatchMutants {
                                     + " new CausalContext(DottedSet.ofDots(replaced), List.of()), added);"),
             breaking("rule 38: concurrent objects of a field are joined", "patch's latest object alone is shown")
                     .among("PATCHES")
-                    .foundBy(287)
+                    .foundBy(312)
                     .in("version/FieldObject", "versions.size() == 1 || !isObject(first)", "versions.size() > 0"),
             breaking("rule 39: a tombstone hides all attempts of a field", "patch's other attempt is shown")
                     .among("PATCHES")
@@ -33,7 +33,7 @@ final class PatchMutants {
                     .in("version/FieldObject", "if (outdated.get(write) != FieldRole.REMOVED) {", "if (true) {"),
             breaking("rule 39: a delete hides all attempts of a field", "patch's other attempt outlasts a delete")
                     .among("PATCHES")
-                    .foundBy(2043)
+                    .foundBy(2496)
                     .in(
                             "version/FieldChange",
                             "tombstone(FieldRole.REMOVED, old)",

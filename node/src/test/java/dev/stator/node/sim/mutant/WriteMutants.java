@@ -31,7 +31,7 @@ final class WriteMutants {
                             "write.context().isPresent() ? List.of() : recentOf(asked)",
                             "List.of()"),
             breaking("rule 12: the ack rule applies as for a new put", "retry answered from the local record")
-                    .foundBy(3)
+                    .foundBy(4)
                     .in(
                             "coordinator/WriteDecider",
                             "keep(record, record.state().merge(fetched), same.ack(), at);",
@@ -106,7 +106,7 @@ final class WriteMutants {
                             "} else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {",
                             "} else if (scope == null) {"),
             breaking("rule 8: no abandoned write is decided", "client not checked")
-                    .foundBy(61)
+                    .foundBy(63)
                     .in(
                             "coordinator/WriteDecider",
                             "} else if (!scope.presence().isCertain()) {",
