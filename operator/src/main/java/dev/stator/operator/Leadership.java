@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the Lease that decides which of several operators works. An operator ends once it notices that it has lost the
- * Lease. If its requests hang, that is about 15 s after another one has begun, so all writes name the version that they
- * replace. An operator that is stopped releases the Lease, so that the next one need not wait until it expires.
+ * Lease. If its requests hang, another one may have begun by then, so two can work at once for a while. An operator
+ * that is stopped releases the Lease, so that the next one need not wait until it expires.
  */
 final class Leadership {
     private static final Logger log = LoggerFactory.getLogger(Leadership.class);

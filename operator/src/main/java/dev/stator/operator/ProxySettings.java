@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code HTTPS_PROXY} and {@code NO_PROXY} as kubectl does. Clusters inject them into all pods, and fabric8
+ * Adapts {@code HTTPS_PROXY} and {@code NO_PROXY} to fabric8. Clusters inject them into all pods, and fabric8
  * refuses some usual values even if the API server is exempt.
  */
 final class ProxySettings {

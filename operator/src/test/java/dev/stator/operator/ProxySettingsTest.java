@@ -18,7 +18,7 @@ class ProxySettingsTest {
             proxy.test:3128          | *                             | proxy.test:3128            | ''
             ''                       | .svc                          |                            | .svc
             """)
-    void clientStartsWithTheSettingsThatKubectlAccepts(String proxy, String exempt, String address, String entries) {
+    void clientStartsWithTheUsualProxySettings(String proxy, String exempt, String address, String entries) {
         Config config = ProxySettings.normalised(new ConfigBuilder(Config.empty())
                 .withMasterUrl("https://127.0.0.1:6443")
                 .withHttpsProxy(proxy)

@@ -114,12 +114,12 @@ final class OperationContext {
                 new AdmissionLimit(settings.operationsMax(), clock.monotonic().nanos());
     }
 
-    /** Takes a changed view. Operations that waited for a newer ring start again. */
     /** Did this node's disk get space so recently? Other owners have applied its nested patches until then. */
     boolean wasFullWithin(long millis) {
         return fullUntil != null && fullUntil.millisUntil(clock.monotonic()) < millis;
     }
 
+    /** Takes a changed view. Operations that waited for a newer ring start again. */
     void viewChanged(ClusterView next) {
         if (view != null && !view.disk(self()).takesWrites()) {
             fullUntil = clock.monotonic();

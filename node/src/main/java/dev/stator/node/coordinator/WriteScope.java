@@ -19,10 +19,10 @@ record WriteScope(
         RequesterCheck presence,
         WriteMemory memory,
         Route route) {
-    /** The other owners hear within this time that a full disk has space again. */
+    /** The other owners usually hear within this time that a full disk has space again. */
     private static final long NEWS_OF_SPACE_MILLIS = 500;
 
-    /** After this time, anti-entropy has brought what the other owners wrote while the disk was full. */
+    /** Within this time, anti-entropy usually brings what the other owners wrote while the disk was full. */
     private static final long CATCHING_UP_MILLIS = 30_000;
 
     Key key() {

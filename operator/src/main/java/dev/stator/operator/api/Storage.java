@@ -6,6 +6,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Quantity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,4 +48,9 @@ public record Storage(
                 "metadata adds labels and annotations to the pool's PersistentVolumeClaims. Existing claims"
                         + " keep those that you remove.")
         @Nullable
-        ObjectMetadata metadata) {}
+        ObjectMetadata metadata) {
+    /** Returns the bytes of a size such as 10Gi. */
+    public static long bytesOf(String size) {
+        return Quantity.getAmountInBytes(new Quantity(size)).longValue();
+    }
+}

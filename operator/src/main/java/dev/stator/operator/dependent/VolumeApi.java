@@ -3,6 +3,7 @@ package dev.stator.operator.dependent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.ObjectMetadata;
+import dev.stator.operator.api.Storage;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.StoreObjects;
 import dev.stator.operator.plan.VolumeGrowth;
@@ -294,7 +295,7 @@ public final class VolumeApi {
                         .addToAnnotations(
                                 GROWING_SINCE,
                                 now.truncatedTo(ChronoUnit.SECONDS).toString())
-                        .addToAnnotations(Names.ASKED_SIZE, StoreObjects.bytes(growth.size()))
+                        .addToAnnotations(Names.ASKED_SIZE, String.valueOf(Storage.bytesOf(growth.size())))
                         .endMetadata()
                         .editSpec()
                         .editResources()

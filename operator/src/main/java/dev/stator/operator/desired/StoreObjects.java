@@ -5,6 +5,7 @@ import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.NodeResources;
 import dev.stator.operator.api.ObjectMetadata;
+import dev.stator.operator.api.Storage;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.model.Hold;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -217,7 +218,9 @@ public final class StoreObjects {
                 .withLabels(labels)
                 .addToAnnotations(ofUser.annotations())
                 .addToAnnotations(Names.SETTINGS, FixedSettings.of(store.getSpec()))
-                .addToAnnotations(Names.ASKED_SIZE, bytes(pool.storage().size()))
+                .addToAnnotations(
+                        Names.ASKED_SIZE,
+                        String.valueOf(Storage.bytesOf(pool.storage().size())))
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
@@ -242,10 +245,6 @@ public final class StoreObjects {
 
     static ObjectMetadata common(KeyValueStore store) {
         return ObjectMetadata.NONE.with(store.getSpec().commonMetadata());
-    }
-
-    public static String bytes(String size) {
-        return String.valueOf(Quantity.getAmountInBytes(new Quantity(size)).longValue());
     }
 
     /**

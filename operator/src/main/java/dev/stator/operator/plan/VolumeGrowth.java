@@ -2,11 +2,11 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.api.Storage;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.PoolSizes;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,7 @@ public record VolumeGrowth(List<Growth> growths, List<String> growing, SortedMap
         List<String> growing = new ArrayList<>();
         SortedMap<String, String> stuck = new TreeMap<>();
         for (NodePool pool : store.getSpec().nodePools()) {
-            long wanted = Quantity.getAmountInBytes(new Quantity(pool.storage().size()))
-                    .longValue();
+            long wanted = Storage.bytesOf(pool.storage().size());
             for (Volume volume : seen.volumes()) {
                 boolean isSmall = PoolSizes.poolOf(volume.node()).equals(pool.name())
                         && PoolSizes.ordinalOf(volume.node()) < pool.replicas() // else kept from a node that left

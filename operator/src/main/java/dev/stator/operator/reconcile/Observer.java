@@ -3,6 +3,7 @@ package dev.stator.operator.reconcile;
 import dev.stator.operator.admin.Nodes;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.api.Storage;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.plan.model.Budget;
@@ -19,7 +20,6 @@ import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -201,8 +201,7 @@ record Observer(KeyValueStore store, StoreApi api, Nodes nodes, LastAnswers hear
     private Map<String, Boolean> growable(List<Volume> volumes) {
         Map<String, Boolean> classes = new HashMap<>();
         for (NodePool pool : store.getSpec().nodePools()) {
-            long wanted = Quantity.getAmountInBytes(new Quantity(pool.storage().size()))
-                    .longValue();
+            long wanted = Storage.bytesOf(pool.storage().size());
             for (Volume volume : volumes) {
                 if (volume.capacityBytes() < wanted) {
                     volume.storageClass().ifPresent(name -> classes.computeIfAbsent(name, api.volumes()::isGrowable));

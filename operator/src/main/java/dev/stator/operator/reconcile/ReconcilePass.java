@@ -371,7 +371,7 @@ final class ReconcilePass {
             applyObjects(data);
             removeEmptyPools(plan, found.statefulSets());
             removeNetworkPolicy();
-            if (!sizes.hasRemade()) {
+            if (!sizes.hasActed()) { // no pod is replaced in the pass that deletes a StatefulSet
                 step.take(plan, found.head());
             }
             api.volumes().addMetadata(found.claims());

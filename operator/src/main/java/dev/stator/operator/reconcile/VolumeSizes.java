@@ -25,7 +25,6 @@ final class VolumeSizes {
     private final Consumer<StoreEvent> events;
     private final Instant now;
     private boolean hasActed;
-    private boolean hasRemade;
 
     VolumeSizes(KeyValueStore store, StoreApi api, Consumer<StoreEvent> events, Instant now) {
         this.store = store;
@@ -74,15 +73,9 @@ final class VolumeSizes {
                     api.deleteWithoutPods(live);
                     wanted.remove(set);
                     hasActed = true;
-                    hasRemade = true;
                 }
             }
         }
-    }
-
-    /** Returns whether a StatefulSet was deleted, so that no pod may be replaced now. */
-    boolean hasRemade() {
-        return hasRemade;
     }
 
     /** Asks for larger volumes. A refusal for one volume concerns no other volume and no other step. */

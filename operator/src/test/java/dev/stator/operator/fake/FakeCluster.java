@@ -6,6 +6,7 @@ import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.Manifest;
 import dev.stator.operator.dependent.StoreApi;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -417,6 +418,18 @@ public final class FakeCluster implements AutoCloseable {
         return client.v1().events().inNamespace(NAMESPACE).list().getItems().stream()
                 .map(event -> event.getType() + " " + event.getReason())
                 .toList();
+    }
+
+    /** Returns the containers in the template of a StatefulSet. */
+    public List<Container> containers(String statefulSet) {
+        return client.apps()
+                .statefulSets()
+                .withName(statefulSet)
+                .get()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers();
     }
 
     /** Returns the names of all pods. */

@@ -71,16 +71,6 @@ class RebalanceSettingsTest {
     }
 
     private List<EnvVar> variables(String statefulSet) {
-        return cluster.api()
-                .apps()
-                .statefulSets()
-                .withName(statefulSet)
-                .get()
-                .getSpec()
-                .getTemplate()
-                .getSpec()
-                .getContainers()
-                .get(0)
-                .getEnv();
+        return cluster.containers(statefulSet).get(0).getEnv();
     }
 }

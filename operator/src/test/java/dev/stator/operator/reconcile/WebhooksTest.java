@@ -55,7 +55,7 @@ class WebhooksTest {
 
         cluster.rest();
 
-        assertThat(containers("cart-std"))
+        assertThat(cluster.containers("cart-std"))
                 .extracting(Container::getImage)
                 .containsExactly("proxy:1", "mirror.test/stator-node:1");
     }
@@ -70,7 +70,8 @@ class WebhooksTest {
 
         cluster.applyAndRest(CART);
 
-        assertThat(containers("cart-std").get(1).getResources().getRequests()).containsKeys("cpu", "memory");
+        assertThat(cluster.containers("cart-std").get(1).getResources().getRequests())
+                .containsKeys("cpu", "memory");
         assertThat(cluster.lives()).allMatch(uid -> uid.endsWith("-1"));
     }
 
@@ -87,7 +88,7 @@ class WebhooksTest {
 
         cluster.rest(cluster.operatorOf("stator-node:2"));
 
-        assertThat(containers("cart-std"))
+        assertThat(cluster.containers("cart-std"))
                 .extracting(Container::getImage)
                 .containsExactly("proxy:1", "mirror.test/stator-node:2");
         assertThat(cluster.lives()).allMatch(uid -> uid.endsWith("-2"));
@@ -233,17 +234,5 @@ class WebhooksTest {
         return cluster.all(kind).stream()
                 .map(object -> object.getMetadata().getUid())
                 .toList();
-    }
-
-    private List<Container> containers(String statefulSet) {
-        return cluster.api()
-                .apps()
-                .statefulSets()
-                .withName(statefulSet)
-                .get()
-                .getSpec()
-                .getTemplate()
-                .getSpec()
-                .getContainers();
     }
 }
