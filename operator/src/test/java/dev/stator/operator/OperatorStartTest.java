@@ -9,6 +9,7 @@ import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.Eventually;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -72,21 +74,40 @@ class OperatorStartTest {
     }
 
     @Test
-    void storeThatReplacesADeletedOneGetsItsPasses() throws Exception {
+    void storeThatIsCreatedDuringThePassForADeletionGetsItsPasses() throws Exception {
+        AtomicBoolean isReplacing = new AtomicBoolean();
+        KubernetesClient api = cluster.api(request -> {
+            boolean readsStore =
+                    request.method().equals("GET") && request.uri().getPath().endsWith("/keyvaluestores/cart");
+            if (readsStore && cluster.all(KeyValueStore.class).isEmpty() && isReplacing.get()) {
+                cluster.apply(FakeCluster.CART);
+                Eventually.await("the event of the new store")
+                        .pollInSameThread()
+                        .until(() -> controller(operators.get(0))
+                                .getEventSourceManager()
+                                .getControllerEventSource()
+                                .list()
+                                .findAny()
+                                .isPresent());
+                isReplacing.set(false);
+            }
+        });
         cluster.apply(FakeCluster.CART);
-        operator("shop").start();
+        operator("shop", api).start();
+        awaitStatus();
 
-        for (int round = 0; round < 5; round++) {
+        isReplacing.set(true);
+        cluster.api().resource(cluster.store()).delete();
+        Eventually.await("the new store").pollInSameThread().until(() -> !isReplacing.get());
+        awaitStatus();
+
+        for (int round = 0; round < 3; round++) {
+            cluster.api().resource(cluster.store()).editStatus(store -> {
+                store.setStatus(null); // causes no event, so only a planned pass writes it again
+                return store;
+            });
             awaitStatus();
-            cluster.api().resource(cluster.store()).delete();
-            cluster.apply(FakeCluster.CART);
         }
-
-        awaitStatus();
-        KeyValueStore store = cluster.store();
-        store.setStatus(null);
-        cluster.api().resource(store).updateStatus(); // causes no event, so only a planned pass writes it again
-        awaitStatus();
     }
 
     @Test
@@ -111,10 +132,12 @@ class OperatorStartTest {
                 .containsExactlyInAnyOrder("bank {}", "shop {}"));
     }
 
+    private static Controller<?> controller(Operator operator) {
+        return (Controller<?>) operator.getRegisteredControllers().iterator().next();
+    }
+
     private static Stream<ConfigMap> cachedConfigMaps(Operator operator) {
-        Controller<?> controller =
-                (Controller<?>) operator.getRegisteredControllers().iterator().next();
-        return controller.getEventSourceManager().getEventSourcesFor(ConfigMap.class).stream()
+        return controller(operator).getEventSourceManager().getEventSourcesFor(ConfigMap.class).stream()
                 .flatMap(source -> ((InformerEventSource<ConfigMap, ?>) source).list());
     }
 
@@ -149,9 +172,13 @@ class OperatorStartTest {
     }
 
     private Operator operator(String namespaces) throws OperatorConfig.InvalidException {
+        return operator(namespaces, cluster.api());
+    }
+
+    private Operator operator(String namespaces, KubernetesClient api) throws OperatorConfig.InvalidException {
         OperatorConfig config = config(namespaces);
-        Operator operator = OperatorMain.operator(cluster.api(), Duration.ofMillis(300), Optional.empty());
-        OperatorMain.register(operator, config, cluster.api(), new PodNodes(1, 1));
+        Operator operator = OperatorMain.operator(api, Duration.ofMillis(300), Optional.empty());
+        OperatorMain.register(operator, config, api, new PodNodes(1, 1));
         operators.add(operator);
         return operator;
     }

@@ -221,14 +221,20 @@ final class FakeApi extends KubernetesCrudDispatcher {
     @Override
     public MockResponse handlePatch(RecordedRequest request) {
         JsonNode live = live(request);
-        boolean isVolume = live.path("kind").asText().equals("PersistentVolumeClaim");
-        if (isVolume
-                && body(request).contains("spec")
-                && !live.at("/status/phase").asText().equals("Bound")) {
+        boolean isGrowth = live.path("kind").asText().equals("PersistentVolumeClaim")
+                && body(request).contains("spec");
+        if (isGrowth && !live.at("/status/phase").asText().equals("Bound")) {
             return refusal(
                     422, "Invalid", "spec is immutable after creation except resources.requests for bound claims");
         }
-        return super.handlePatch(request);
+        MockResponse response = super.handlePatch(request);
+        if (isGrowth && response.code() / 100 == 2) {
+            ObjectNode patched = (ObjectNode) live(request);
+            webhook.review(patched); // may change the size, but refuses no patch
+            JsonNode uid = patched.at("/metadata/uid");
+            map.replaceAll((key, text) -> read(text).at("/metadata/uid").equals(uid) ? patched.toString() : text);
+        }
+        return response;
     }
 
     /** Sends the event again if a watch ends meanwhile, since the watches behind that one have not got it. */

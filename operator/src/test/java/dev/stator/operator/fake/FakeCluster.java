@@ -208,6 +208,16 @@ public final class FakeCluster implements AutoCloseable {
         return client;
     }
 
+    /** Returns another client of that API, which runs a task before each request. An operator closes it when it stops. */
+    public KubernetesClient api(Consumer<HttpRequest> before) {
+        return client(new Interceptor() {
+            @Override
+            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                before.accept(request);
+            }
+        });
+    }
+
     public FakeNodes nodes() {
         areNodesScripted = true;
         return nodes;

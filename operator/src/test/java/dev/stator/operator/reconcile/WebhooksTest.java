@@ -104,6 +104,41 @@ class WebhooksTest {
     }
 
     @Test
+    void roundedGrowthIsRequestedOnce() {
+        cluster.applyAndRest(CART);
+        cluster.admitBy(Webhook.mutating().on("PersistentVolumeClaim"));
+
+        cluster.applyAndRest(LARGER);
+
+        assertThat(cluster.all(PersistentVolumeClaim.class))
+                .extracting(claim -> claim.getSpec()
+                        .getResources()
+                        .getRequests()
+                        .get("storage")
+                        .toString())
+                .containsExactly("32Gi", "32Gi", "32Gi");
+        assertThat(cluster.writesOfAPass()).isEmpty();
+        assertThat(cluster.condition("Degraded")).isEqualTo("False NothingWrong");
+    }
+
+    @Test
+    void loweredGrowthIsReportedAndNotRequestedAgain() {
+        Webhook capping = object -> {
+            object.withObject("/spec/resources/requests").put("storage", "12Gi");
+            return Optional.empty();
+        };
+        cluster.applyAndRest(CART);
+        cluster.admitBy(capping.on("PersistentVolumeClaim"));
+
+        cluster.applyAndRest(LARGER);
+
+        assertThat(cluster.condition("Degraded")).isEqualTo("True VolumesCannotGrow");
+        assertThat(cluster.message("Degraded")).contains("has lowered the claim's request to 12884901888 bytes");
+        assertThat(cluster.writesOfAPass()).isEmpty();
+        assertThat(uids(PersistentVolumeClaim.class)).hasSize(3).allMatch(uid -> uid.endsWith("-1"));
+    }
+
+    @Test
     void largerSizeBesideARefusedLabelLeavesTheStatefulSet() {
         cluster.applyAndRest(CART);
         cluster.forbidGrowth();
