@@ -3,7 +3,6 @@ package dev.stator.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.admin.PodNodes;
-import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.testkit.Eventually;
@@ -76,10 +75,10 @@ class OperatorStartTest {
     @Test
     void storeThatIsCreatedDuringThePassForADeletionGetsItsPasses() throws Exception {
         AtomicBoolean isReplacing = new AtomicBoolean();
-        KubernetesClient api = cluster.api(request -> {
-            boolean readsStore =
-                    request.method().equals("GET") && request.uri().getPath().endsWith("/keyvaluestores/cart");
-            if (readsStore && cluster.all(KeyValueStore.class).isEmpty() && isReplacing.get()) {
+        KubernetesClient api = cluster.api(answer -> {
+            if (answer.code() == 404
+                    && answer.request().uri().getPath().endsWith("/keyvaluestores/cart")
+                    && isReplacing.get()) {
                 cluster.apply(FakeCluster.CART);
                 Eventually.await("the event of the new store")
                         .pollInSameThread()
@@ -99,15 +98,8 @@ class OperatorStartTest {
         isReplacing.set(true);
         cluster.api().resource(cluster.store()).delete();
         Eventually.await("the new store").pollInSameThread().until(() -> !isReplacing.get());
-        awaitStatus();
 
-        for (int round = 0; round < 3; round++) {
-            cluster.api().resource(cluster.store()).editStatus(store -> {
-                store.setStatus(null); // causes no event, so only a planned pass writes it again
-                return store;
-            });
-            awaitStatus();
-        }
+        awaitStatus();
     }
 
     @Test

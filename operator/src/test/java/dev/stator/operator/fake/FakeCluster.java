@@ -15,13 +15,16 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.mockwebserver.Context;
 import io.fabric8.mockwebserver.MockWebServer;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +80,7 @@ public final class FakeCluster implements AutoCloseable {
     private final @Nullable KubernetesMockServer server;
     private final KubernetesClient client;
     private final KubernetesClient operatorsClient;
+    private final List<KubernetesClient> otherClients = new ArrayList<>();
     private @Nullable FakeOperator acting;
     private final Controllers controllers;
     private final FakeHosts hosts;
@@ -208,14 +212,17 @@ public final class FakeCluster implements AutoCloseable {
         return client;
     }
 
-    /** Returns another client of that API, which runs a task before each request. An operator closes it when it stops. */
-    public KubernetesClient api(Consumer<HttpRequest> before) {
-        return client(new Interceptor() {
+    /** Returns another client, which runs a task before it gets each answer. The cluster closes it. */
+    public KubernetesClient api(Consumer<HttpResponse<?>> beforeAnswer) {
+        KubernetesClient other = client(new Interceptor() {
             @Override
-            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-                before.accept(request);
+            public void after(
+                    HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> body) {
+                beforeAnswer.accept(response);
             }
         });
+        otherClients.add(other);
+        return other;
     }
 
     public FakeNodes nodes() {
@@ -512,6 +519,7 @@ public final class FakeCluster implements AutoCloseable {
     public void close() {
         client.close();
         operatorsClient.close();
+        otherClients.forEach(KubernetesClient::close);
         if (server == null) {
             return;
         }
