@@ -206,7 +206,7 @@ abstract class CommandCases {
         Path monitoring = Path.of("..", "charts", "stator", "monitoring");
         Set<String> asked = new TreeSet<>(metrics(Files.readString(monitoring.resolve("rules.yaml"))));
         asked.addAll(metrics(Files.readString(monitoring.resolve("dashboard.json"))));
-        asked.removeAll(Set.of("stator_store_unavailable", "stator_backup_due_seconds")); // the operator exports them
+        asked.removeIf(name -> name.matches("stator_(operator|store|backup)_.*")); // the operator exports them
         assertThat(asked).hasSizeGreaterThan(10);
 
         String told = cluster.bash("curl -fsS -m 5 " + cluster.node(0).admin() + "/metrics")

@@ -19,11 +19,14 @@ import dev.stator.node.kernel.ShardConfig;
 import dev.stator.node.message.Generation;
 import dev.stator.node.metrics.GcPauses;
 import dev.stator.node.metrics.NodeMetrics;
+import dev.stator.node.metrics.SymptomLog;
 import dev.stator.node.port.BackgroundPace;
 import dev.stator.node.port.ByteBudget;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
+import dev.stator.node.port.Telemetry;
 import dev.stator.node.rocks.RocksEngine;
+import dev.stator.node.rocks.commit.RocksStatistics;
 import dev.stator.node.rocks.database.RocksOptions;
 import dev.stator.node.rocks.directory.DataDirectory;
 import dev.stator.node.rocks.directory.DiskReserve;
@@ -171,7 +174,8 @@ final class Node {
                         engine.bootCounter(firstLoop),
                         new DiskHistory(engine.groupsAtStart(), engine::syncedGroups, engine.lost())),
                 new ClusterEventLogger(config.name(), internode, onFatal));
-        new NodeMetrics(engine, background, shards, kernel, tls, loops, disk, internode.counts()).register(registry);
+        new NodeMetrics(config.settings(), engine, background, shards, kernel, tls, loops, disk, internode.counts())
+                .register(registry);
 
         links = new LinksWatcher(config, transport, tls, kernel.links()).register(registry);
         links.check();
@@ -233,6 +237,7 @@ final class Node {
         checkEvery(FILES_CHECK_SECONDS, "files", () -> checkFiles(onFatal));
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
         watchRebalanceSettings(background);
+        watchSymptoms(telemetry);
         kernel.start(directory.ring());
         engine.disk(disk.last());
         engine.pace(background);
@@ -259,6 +264,18 @@ final class Node {
                 });
         watcher.check();
         checkEvery(FILES_CHECK_SECONDS, "rebalance settings", watcher::check);
+    }
+
+    private void watchSymptoms(PrometheusTelemetry telemetry) {
+        SymptomLog symptoms = new SymptomLog(telemetry::warn);
+        checkEvery(SymptomLog.CHECK_SECONDS, "symptoms", () -> {
+            RocksStatistics commits = engine.statistics();
+            symptoms.check(new SymptomLog.Totals(
+                    telemetry.total(Telemetry.Counter.SHED),
+                    telemetry.failedRequests(),
+                    commits.syncs(),
+                    commits.syncNanos()));
+        });
     }
 
     private RocksOptions rocksOptions() {

@@ -1,6 +1,7 @@
 package dev.stator.node.control;
 
 import dev.stator.node.kernel.ClusterEvents;
+import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.wire.Internode;
@@ -27,13 +28,30 @@ public record ClusterEventLogger(String node, Internode internode, Consumer<Thro
 
     @Override
     public void memberChanged(MemberRecord before, MemberRecord now) {
-        log.info(
-                "member {} store={} life={} before={} accusers={}",
-                now.state().name().toLowerCase(Locale.ROOT),
-                now.diskId(),
-                now.generation(),
-                before.state().name().toLowerCase(Locale.ROOT),
-                now.accusers());
+        String peer = internode.nameOf(now.diskId());
+        if (now.state() == MemberRecord.State.SUSPECT && before.state() != now.state()) {
+            log.info(
+                    "gossip suspects that a node is down peer={} notAnswering={}",
+                    peer,
+                    now.accusers().stream().map(internode::nameOf).toList());
+        } else if (now.state() == MemberRecord.State.DEAD && before.state() != now.state()) {
+            log.info("gossip reports that a node is down peer={}", peer);
+        } else if (now.isAlive() && !now.generation().equals(before.generation())) {
+            log.info(
+                    "gossip reports that a node is up peer={} diskId={} starts={}",
+                    peer,
+                    now.diskId(),
+                    now.generation().counter());
+        } else if (now.isAlive() && !before.isAlive()) {
+            log.info("gossip reports that a node answers again peer={}", peer);
+        }
+        DiskState disk = now.profile().disk();
+        if (disk != before.profile().disk()) {
+            log.info(
+                    "gossip reports the state of a node's disk peer={} state={}",
+                    peer,
+                    disk == DiskState.IN_DOUBT ? "quarantined" : disk.name().toLowerCase(Locale.ROOT));
+        }
     }
 
     @Override

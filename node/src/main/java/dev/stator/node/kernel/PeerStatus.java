@@ -246,8 +246,8 @@ final class PeerStatus implements Membership.Listener {
     public void clock(boolean isOff, long medianAheadMillis) {
         isClockOff = isOff;
         ports.telemetry()
-                .warn("this node's clock is " + (isOff ? "off" : "in sync again")
-                        + "; the peers' clocks are ahead by millis=" + medianAheadMillis);
+                .warn("this node's clock is " + (isOff ? "wrong: check the time service of its host" : "right again")
+                        + " aheadOfPeersMillis=" + -medianAheadMillis);
         changed.run();
     }
 

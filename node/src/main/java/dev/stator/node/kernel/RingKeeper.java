@@ -6,6 +6,7 @@ import dev.stator.node.port.Ports;
 import dev.stator.node.port.Storage;
 import dev.stator.node.port.Telemetry;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +162,9 @@ public final class RingKeeper {
                     && announce.epoch() == mine.epoch().number()
                     && announce.hash() != mine.hash().high()) {
                 ports.telemetry()
-                        .warn("a peer has another ring of the same epoch; peer=" + from + " epoch=" + mine.epoch());
+                        .warn("a peer has another ring of the same epoch; peer="
+                                + mine.member(from).map(Member::name).orElse(from.toString()) + " epoch="
+                                + mine.epoch());
             }
         } else if (message instanceof RingMessage.Pull pull) {
             RingState mine = ring;

@@ -5,6 +5,7 @@ import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.Shard;
+import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.kernel.TransferReport;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.port.BackgroundBudget;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics that are computed at each scrape: ring, disk, queues and certificates. */
@@ -55,6 +55,7 @@ public final class NodeMetrics extends Collector {
             "rocksdb.cur-size-all-mem-tables",
             "rocksdb.estimate-pending-compaction-bytes");
 
+    private final StoreSettings settings;
     private final RocksEngine engine;
     private final BackgroundBudget background;
     private final List<Shard> shards;
@@ -66,6 +67,7 @@ public final class NodeMetrics extends Collector {
     private final WireCounts wire;
 
     public NodeMetrics(
+            StoreSettings settings,
             RocksEngine engine,
             BackgroundBudget background,
             List<Shard> shards,
@@ -74,6 +76,7 @@ public final class NodeMetrics extends Collector {
             EventLoopGroup loops,
             DiskGauge disk,
             WireCounts wire) {
+        this.settings = settings;
         this.wire = wire;
         this.engine = engine;
         this.background = background;
@@ -140,22 +143,43 @@ public final class NodeMetrics extends Collector {
                 "stator_members", "Members of the ring, by whether this node can reach them.", List.of("state"));
         if (view != null) {
             Map<String, Integer> byState = new TreeMap<>(Map.of("reachable", 0, "unreachable", 0));
-            present(view)
+            new PeerFaults(view)
+                    .present()
                     .forEach(diskId ->
                             byState.merge(view.isReachable(diskId) ? "reachable" : "unreachable", 1, Integer::sum));
             byState.forEach((state, count) -> members.addMetric(List.of(state), count));
         }
         all.add(members);
         liveness(all, view);
+        faults(all, view);
     }
 
-    /** Returns the members that may own data: no disk that was replaced, and no node that has left. */
-    private static Set<DiskId> present(ClusterView view) {
-        return view.ring().members().values().stream()
-                .filter(member -> member.state() != Member.State.LEFT)
-                .map(Member::id)
-                .filter(diskId -> !view.ring().removed().contains(diskId))
-                .collect(Collectors.toSet());
+    private void faults(List<MetricFamilySamples> all, @Nullable ClusterView view) {
+        GaugeMetricFamily peers = new GaugeMetricFamily(
+                "stator_peer_fault",
+                "1 for a peer that is unreachable, quarantined or slow, or has lost its disk; at most 16 peers.",
+                List.of("peer", "cause"));
+        GaugeMetricFamily partitions = new GaugeMetricFamily(
+                "stator_partitions_without_quorum",
+                "Partitions of which this node reaches too few replicas for reads or writes.",
+                List.of());
+        if (view != null) {
+            PeerFaults faults = new PeerFaults(view);
+            faults.named()
+                    .forEach(fault -> peers.addMetric(
+                            List.of(fault.peer(), fault.cause().name().toLowerCase(Locale.ROOT)), 1));
+            partitions.addMetric(List.of(), (double)
+                    faults.partitionsWithoutQuorum(settings, kernel.quarantine().isPresent()));
+        }
+        all.addAll(List.of(peers, partitions));
+        all.add(gauge(
+                "stator_in_ring",
+                "1 if this node's disk is a member of the ring.",
+                view != null && view.isAdmitted(view.self()) ? 1 : 0));
+        all.add(gauge(
+                "stator_clock_wrong",
+                "1 if this node's clock differs by more than 250 ms from the median of its peers.",
+                view != null && view.isClockOff() ? 1 : 0));
     }
 
     private static void liveness(List<MetricFamilySamples> all, @Nullable ClusterView view) {
@@ -164,7 +188,7 @@ public final class NodeMetrics extends Collector {
         long slow = 0;
         if (view != null) {
             Map<Liveness, Integer> counts = new EnumMap<>(Liveness.class);
-            Set<DiskId> present = present(view);
+            Set<DiskId> present = new PeerFaults(view).present();
             boolean slowMarksCount = view.slowMarksCount(present);
             for (DiskId diskId : present) {
                 counts.merge(view.liveness(diskId), 1, Integer::sum);
@@ -234,8 +258,16 @@ public final class NodeMetrics extends Collector {
                 "The tombstone sweep number below which no member holds anything.",
                 sweep.drained()));
         GaugeMetricFamily behind = new GaugeMetricFamily(
-                "stator_sweep_behind", "Members that block the purge of tombstones.", List.of("member"));
-        sweep.behind().forEach(member -> behind.addMetric(List.of(member.toString()), 1));
+                "stator_sweep_behind", "Members that block the purge of tombstones.", List.of("member", "peer"));
+        sweep.behind()
+                .forEach(member -> behind.addMetric(
+                        List.of(
+                                member.toString(),
+                                kernel.view()
+                                        .flatMap(view -> view.ring().member(member))
+                                        .map(Member::name)
+                                        .orElse("")),
+                        1));
         all.add(behind);
         PassProgress pass = kernel.passProgress();
         GaugeMetricFamily waiting = new GaugeMetricFamily(

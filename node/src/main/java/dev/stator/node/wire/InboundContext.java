@@ -5,6 +5,7 @@ import dev.stator.node.kernel.Inbox;
 import dev.stator.node.kernel.RingControl;
 import dev.stator.node.rollback.RollbackControl;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
@@ -29,6 +30,13 @@ record InboundContext(
         BiConsumer<Hello, SocketAddress> callers,
         Sessions sessions,
         Thread.UncaughtExceptionHandler bugs) {
+
+    String nameOf(DiskId diskId) {
+        return ring.ring()
+                .flatMap(known -> known.member(diskId))
+                .map(Member::name)
+                .orElse(diskId.toString());
+    }
 
     Set<DiskId> removed() {
         return ring.ring().<Set<DiskId>>map(RingState::removed).orElse(Set.of());

@@ -5,6 +5,7 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
+import dev.stator.ring.DiskId;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -119,7 +120,7 @@ final class InboundSession extends ByteToMessageDecoder {
             }
         } catch (MalformedBytesException e) {
             LOG.warn(
-                    "internode connection closed from={} why=\"{}\"",
+                    "internode connection closed from={} cause=\"{}\"",
                     ctx.channel().remoteAddress(),
                     e.getMessage());
             close(ctx, WireEvent.CORRUPT);
@@ -159,7 +160,8 @@ final class InboundSession extends ByteToMessageDecoder {
         own.news(theirs).ifPresent(node.generations()::heardOfOwn);
         Optional<Refusal> refusal = Refusal.of(own, theirs);
         if (refusal.isPresent()) {
-            refuse(ctx, from.from().toString(), refusal.get());
+            logRefusal(ctx, Optional.of(from.from()), refusal.get());
+            refuse(ctx, refusal.get());
             return;
         }
         FrameWriter pong = new FrameWriter();
@@ -174,7 +176,11 @@ final class InboundSession extends ByteToMessageDecoder {
         } catch (RuntimeException e) { // the checksum was right: a later release or a bug encoded the message
             wire.count(WireEvent.MALFORMED);
             if (wire.oncePerPeer().isNew(from.from().toString(), "malformed " + type)) {
-                LOG.warn("message not understood store={} type={} why=\"{}\"", from.from(), type, e.getMessage());
+                LOG.warn(
+                        "a message is not understood peer={} type={} cause=\"{}\"",
+                        node.nameOf(from.from()),
+                        type,
+                        e.getMessage());
             }
             return;
         }
@@ -215,14 +221,19 @@ final class InboundSession extends ByteToMessageDecoder {
                             Refusal.Reason.CERTIFICATE,
                             "the certificate is not of cluster " + wire.self().clusterId()));
         } catch (MalformedBytesException e) {
-            refuse(ctx, "?", new Refusal(Refusal.Reason.PROTOCOL, String.valueOf(e.getMessage())));
+            Refusal malformed = new Refusal(Refusal.Reason.PROTOCOL, String.valueOf(e.getMessage()));
+            logRefusal(ctx, Optional.empty(), malformed);
+            refuse(ctx, malformed);
             return;
         }
         if (refusal.isEmpty() || refusal.get().reason() == Refusal.Reason.LIFE) { // the caller's identity is proven
             own.news(hello.generations()).ifPresent(node.generations()::heardOfOwn);
         }
         if (refusal.isPresent()) {
-            refuse(ctx, hello.from().toString(), refusal.get());
+            if (!node.removed().contains(hello.to())) { // peers go on calling a disk that this node's has replaced
+                logRefusal(ctx, Optional.of(hello.from()), refusal.get());
+            }
+            refuse(ctx, refusal.get());
             return;
         }
         age.of(reader.stampMillis(), readMillis);
@@ -245,16 +256,19 @@ final class InboundSession extends ByteToMessageDecoder {
         }));
     }
 
-    private void refuse(ChannelHandlerContext ctx, String diskId, Refusal refusal) {
-        isClosed = true;
-        wire.count(refusal.reason().event());
-        if (wire.oncePerPeer().isNew(diskId, "refused " + refusal)) {
+    private void logRefusal(ChannelHandlerContext ctx, Optional<DiskId> diskId, Refusal refusal) {
+        if (wire.oncePerPeer().isNew(diskId.map(DiskId::toString).orElse("?"), "refused " + refusal)) {
             LOG.warn(
-                    "session refused store={} from={} why=\"{}\"",
-                    diskId,
+                    "a peer's connection is refused peer={} from={} cause=\"{}\"",
+                    diskId.map(node::nameOf).orElse("unknown"),
                     ctx.channel().remoteAddress(),
                     refusal.detail());
         }
+    }
+
+    private void refuse(ChannelHandlerContext ctx, Refusal refusal) {
+        isClosed = true;
+        wire.count(refusal.reason().event());
         FrameWriter frame = new FrameWriter();
         refusal.write(frame.begin(Frames.REFUSED, wire.nowMillis()));
         frame.writeTo(ctx.channel()).addListener(ChannelFutureListener.CLOSE);

@@ -175,6 +175,16 @@ public final class Internode implements AutoCloseable {
                 .or(() -> Optional.ofNullable(callers.get(diskId)).map(Caller::endpoint));
     }
 
+    /** Returns the name of a node for the log, or its disk ID if the ring does not have it. Any thread. */
+    public String nameOf(DiskId diskId) {
+        return node.map(started -> started.nameOf(diskId)).orElse(diskId.toString());
+    }
+
+    /** Returns whether the ring has removed the disk. Its node may run on another one, and is not down then. */
+    boolean isRemoved(DiskId diskId) {
+        return node.filter(started -> started.removed().contains(diskId)).isPresent();
+    }
+
     /** The address that a node last called from, which may be newer than the one in DNS. */
     Optional<InetAddress> heardAt(DiskId diskId) {
         return Optional.ofNullable(callers.get(diskId)).flatMap(Caller::address);

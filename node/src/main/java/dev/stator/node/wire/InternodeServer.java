@@ -98,7 +98,7 @@ public final class InternodeServer {
             Channel channel = ctx.channel();
             String why = Objects.requireNonNullElse(cause.getMessage(), "the connection was closed");
             if (wire.oncePerPeer().isNew(hostOf(channel), "TLS " + why)) {
-                LOG.warn("TLS handshake failed from={} why=\"{}\"", channel.remoteAddress(), why);
+                LOG.warn("TLS handshake failed from={} cause=\"{}\"", channel.remoteAddress(), why);
             }
             wire.count(WireEvent.TLS_FAILED);
             ctx.close();
@@ -125,7 +125,7 @@ public final class InternodeServer {
         Throwable root = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (root instanceof IOException || root instanceof ReadTimeoutException || root instanceof CodecException) {
             LOG.debug(
-                    "internode connection ended from={} why=\"{}\"",
+                    "internode connection ended from={} cause=\"{}\"",
                     ctx.channel().remoteAddress(),
                     root.toString());
         } else {

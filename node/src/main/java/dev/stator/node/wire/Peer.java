@@ -131,8 +131,8 @@ final class Peer implements DialTurns.Dialler {
         wire.count(WireEvent.DROPPED_TOO_LARGE);
         if (wire.oncePerPeer().isNew(id.toString(), "too large")) {
             LOG.warn(
-                    "message over the frame limit dropped store={} limitBytes={} valueBytes={}",
-                    id,
+                    "a message over the frame limit is dropped peer={} limitBytes={} valueBytes={}",
+                    internode.nameOf(id),
                     settings.frameBytesMax(),
                     message.valueBytes());
         }
@@ -302,8 +302,8 @@ final class Peer implements DialTurns.Dialler {
         stopTimer();
         wire.count(WireEvent.CONNECTED);
         wire.oncePerPeer().forget(id.toString());
-        if (isNeighbour) {
-            LOG.info("peer connected store={} shard={}", id, connections.shard());
+        if (isNeighbour && connections.shard() == 0) {
+            LOG.info("a peer is connected peer={}", internode.nameOf(id));
         }
         report(true);
 
@@ -319,7 +319,11 @@ final class Peer implements DialTurns.Dialler {
 
     /** This node, not the network, caused an error with this peer. */
     void failed(Throwable cause) {
-        LOG.warn("peer lost after an error store={} shard={}", id, connections.shard(), cause);
+        LOG.warn(
+                "the connection to a peer is closed after an error peer={} shard={}",
+                internode.nameOf(id),
+                connections.shard(),
+                cause);
         ended("an error on this side: " + cause);
     }
 
@@ -327,12 +331,11 @@ final class Peer implements DialTurns.Dialler {
         boolean wasOpen = state == State.OPEN;
         wire.count(wasOpen ? WireEvent.DISCONNECTED : WireEvent.DIAL_FAILED);
         failures = wasOpen ? 1 : failures + 1;
-        if (wire.oncePerPeer().isNew(id.toString(), wasOpen ? "lost" : "failed: " + why)) {
+        if (!internode.isRemoved(id) && wire.oncePerPeer().isNew(id.toString(), wasOpen ? "lost" : "failed: " + why)) {
             LOG.info(
-                    "peer {} store={} shard={} why=\"{}\"",
-                    wasOpen ? "lost" : "unreachable",
-                    id,
-                    connections.shard(),
+                    "{} peer={} cause=\"{}\"",
+                    wasOpen ? "the connection to a peer is lost" : "a peer is unreachable",
+                    internode.nameOf(id),
                     why);
         }
         disconnect();

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("EnumOrdinal") // the ordinals index arrays that the constructor builds from the same enums
 public final class PrometheusTelemetry implements Telemetry {
-    private static final Logger log = LoggerFactory.getLogger(PrometheusTelemetry.class);
+    private static final Logger log = LoggerFactory.getLogger("dev.stator.node.Node"); // the warnings concern it
     private static final double[] SECONDS = {
         .00025, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10
     };
@@ -144,6 +144,19 @@ public final class PrometheusTelemetry implements Telemetry {
         if (countsCoordination || !OF_COORDINATION.contains(counter)) {
             counters[counter.ordinal()].inc();
         }
+    }
+
+    public long total(Counter counter) {
+        return (long) counters[counter.ordinal()].get();
+    }
+
+    /** Returns the number of requests that have failed for another reason than load shedding. */
+    public long failedRequests() {
+        return (long) Arrays.stream(requests)
+                .mapToDouble(endings -> endings[Ending.REJECTED.ordinal()].get()
+                        + endings[Ending.INDETERMINATE.ordinal()].get()
+                        + endings[Ending.QUORUM_NOT_MET.ordinal()].get())
+                .sum();
     }
 
     /** A node that warms up coordinates its own requests, which must not look like those of clients. */
