@@ -24,6 +24,9 @@ replicas: 1
 # A new version of the operator upgrades this many stores at a time. The others wait until these are healthy again.
 maxStoresUpgradedAtOnce: 1
 
+# The operator logs as text or json. For nodes, see "Logs" in docs/OPERATIONS.md.
+logFormat: text
+
 # The operator manages the stores in these namespaces, and has permissions there. The namespaces must exist. An empty
 # list means all namespaces.
 watchNamespaces: []
@@ -34,14 +37,15 @@ crds:
 
 # These objects need the CRDs of the Prometheus Operator, and the dashboard needs Grafana's sidecar.
 monitoring:
-  # If true, a PodMonitor scrapes the metrics of all nodes.
+  # If true, a PodMonitor scrapes the metrics of all nodes and of the operator.
   podMonitor: false
   # If true, the chart installs alerts. Each alert names the heading of docs/OPERATIONS.md that says what to do.
   rules: false
   # Set this to the URL of docs/OPERATIONS.md, such as https://git.example.com/stator/docs/OPERATIONS.md. Alerts then
   # have a runbook_url, which Alertmanager and pagers show as a link.
   manual: ""
-  # If true, the chart installs a dashboard for one store, as a ConfigMap with the label grafana_dashboard.
+  # If true, the chart installs a dashboard for one store, as a ConfigMap with the label grafana_dashboard. Its
+  # first row needs the rules.
   dashboard: false
   # The monitoring objects get these labels, by which your Prometheus selects them, such as {release: prometheus}.
   labels: {}

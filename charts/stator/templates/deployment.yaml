@@ -46,6 +46,9 @@ spec:
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
         - name: STATOR_MAX_STORES_UPGRADED_AT_ONCE
           value: {{ .Values.maxStoresUpgradedAtOnce | default 1 | quote }}
+        {{- if eq (.Values.logFormat | default "text") "json" }}
+        - {name: LOG_FORMAT, value: json}
+        {{- end }}
         {{- with .Values.watchNamespaces }}
         - name: STATOR_WATCH_NAMESPACES
           value: {{ join "," . | quote }}

@@ -86,7 +86,8 @@ public final class OperatorMain {
         HealthServer health =
                 new HealthServer(config.port(), sight::isHealthy, sight::isReady, CollectorRegistry.defaultRegistry);
         StoreReconciler stores = register(operator, config, client, nodes);
-        CollectorRegistry.defaultRegistry.register(new StoreMetrics(stores::unavailable, stores::backups));
+        CollectorRegistry.defaultRegistry.register(
+                new StoreMetrics(() -> sight.isHealthy() && sight.isReady(), stores::lastPasses));
         log.info("operator starts port={} namespaces={}", health.port(), config.namespaces());
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(

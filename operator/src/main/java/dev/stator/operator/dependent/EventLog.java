@@ -12,10 +12,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Writes events of stores. An event with the same text as an earlier one only raises the count of that one. An event
- * that cannot be written is logged and dropped: no decision depends on it.
+ * Writes events of stores, and logs them. An event with the same text as an earlier one only raises the count of that
+ * one. An event that cannot be written is dropped: no decision depends on it.
  */
 public final class EventLog {
     private static final Logger log = LoggerFactory.getLogger(EventLog.class);
@@ -31,6 +32,13 @@ public final class EventLog {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         String name = store.getMetadata().getName() + "."
                 + Digest.of(store.getMetadata().getUid() + event.reason() + event.message());
+        log.atLevel(event.type().equals("Warning") ? Level.WARN : Level.INFO)
+                .log(
+                        "{} store={}/{} reason={}",
+                        event.message(),
+                        namespace,
+                        store.getMetadata().getName(),
+                        event.reason());
         try {
             Event told =
                     client.v1().events().inNamespace(namespace).withName(name).get();

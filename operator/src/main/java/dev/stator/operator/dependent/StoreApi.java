@@ -54,6 +54,7 @@ public final class StoreApi {
     /** A page of a list is in memory several times while it is read. */
     public static final long LISTED_AT_A_TIME = 250;
 
+    private static final int FIELDS_LOGGED_MAX = 5;
     private static final Logger log = LoggerFactory.getLogger(StoreApi.class);
 
     private final KubernetesClient client;
@@ -201,13 +202,13 @@ public final class StoreApi {
     public void delete(HasMetadata object) {
         client.resource(object).lockResourceVersion().delete();
         admitted.forget(object);
-        logWrite("deleted", object);
+        logWrite("deleted", object, "");
     }
 
     /** Deletes a StatefulSet and leaves its pods running. One of the same name takes them over. */
     public void deleteWithoutPods(StatefulSet set) {
         client.resource(set).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-        log.info("deleted without its pods StatefulSet={}", set.getMetadata().getName());
+        logWrite("deleted", set, " pods=kept");
     }
 
     /** Writes the status; a conflict if the resource has changed since it was read. */
@@ -360,13 +361,34 @@ public final class StoreApi {
                 ? client.resource(Merge.stamped(wanted)).create()
                 : client.resource(Merge.merged(live.get(), wanted)).update();
         admitted.note(written, wanted);
-        logWrite(live.isEmpty() ? "made" : "changed", wanted);
+        logWrite(
+                live.isEmpty() ? "created" : "changed",
+                wanted,
+                live.map(old -> changes(old, wanted, written)).orElse(""));
         return written;
     }
 
-    private void logWrite(String verb, HasMetadata object) {
-        String name = object.getMetadata().getName();
-        log.info("{} kind={} name={}/{}", verb, object.getKind(), names.namespace(), name);
+    private void logWrite(String verb, HasMetadata object, String details) {
+        log.info(
+                "{} {} {} store={}/{}{}",
+                verb,
+                object.getKind(),
+                object.getMetadata().getName(),
+                names.namespace(),
+                names.store(),
+                details);
+    }
+
+    /** Names some of the fields that differ, and no value, since that may be secret. */
+    private static String changes(HasMetadata live, HasMetadata wanted, HasMetadata written) {
+        Stream<String> removed =
+                Merge.differences(written, live).keySet().stream().filter(path -> path.startsWith("/spec/"));
+        return " fields="
+                + Stream.concat(Merge.differences(live, wanted).keySet().stream(), removed)
+                        .filter(path -> !path.equals(Names.WANTED))
+                        .distinct()
+                        .limit(FIELDS_LOGGED_MAX)
+                        .toList();
     }
 
     /** Returns whether another client has set the number of pods. */

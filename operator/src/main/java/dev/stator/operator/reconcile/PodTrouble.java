@@ -183,7 +183,7 @@ final class PodTrouble {
         boolean isStarted = node(pod).map(ContainerStatus::getStarted).orElse(false);
         return isStarted && pod.getMetadata().getDeletionTimestamp() == null
                 ? Optional.of("it runs, but the operator cannot reach its port " + Names.ADMIN
-                        + ": a NetworkPolicy or a service mesh may forbid that")
+                        + ": the node hangs, or a NetworkPolicy or a service mesh forbids that")
                 : Optional.empty();
     }
 

@@ -56,6 +56,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One reconciliation of one store, which {@link StoreReconciler} runs: {@link Observer} reads the state, {@link
@@ -63,6 +65,7 @@ import org.jspecify.annotations.Nullable;
  * status comes last. A step that finds that the others cannot follow ends the pass with {@link EarlyEnd}.
  */
 final class ReconcilePass {
+    private static final Logger log = LoggerFactory.getLogger(ReconcilePass.class);
     private static final Duration AT_ONCE = Duration.ofMillis(100);
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration STUCK = Duration.ofSeconds(30);
@@ -84,6 +87,7 @@ final class ReconcilePass {
             UpgradeTurns turns,
             LastAnswers heard,
             StatusThrottle pace,
+            ConditionEvents conditions,
             Map<Names, Instant> refusedEviction,
             Map<Names, BudgetWriter> budgets) {}
 
@@ -388,7 +392,20 @@ final class ReconcilePass {
     private void applyBudget(StorePlan plan, Observed seen, Found found) {
         wanted.keySet().removeIf(PodDisruptionBudget.class::isInstance);
         if (plan.needsBudget(store, seen)) {
-            budgetWriter.write(store, api, plan.budget(seen), plan.absences().laterFailures());
+            Budget budget = plan.budget(seen);
+            budgetWriter.write(store, api, budget, plan.absences().laterFailures());
+            if (!budget.equals(seen.budget().budget())) {
+                log.info(
+                        "the PodDisruptionBudget {} store={}/{} exemptPods={} cause=\"{}\"",
+                        budget.isOpen() ? "allows one eviction" : "protects all pods that are not exempt",
+                        names.namespace(),
+                        names.store(),
+                        budget.exempt().size(),
+                        plan.absences()
+                                .hold()
+                                .map(Hold::message)
+                                .orElse(budget.isOpen() ? "no node is impaired" : "pods are being restarted"));
+            }
             hasActed |= found.budget().isEmpty();
         } else {
             budgetWriter.delete(api);
@@ -465,8 +482,8 @@ final class ReconcilePass {
         if (isStep && shared.pace().isTooSoon(store, now) && StatusReport.isSameStory(store.getStatus(), status)) {
             return status; // the next pass follows soon, and writes it
         }
+        shared.conditions().of(store, seen, before, status.conditions(), now).forEach(this::record);
         if (!status.equals(store.getStatus())) {
-            StoreEvents.turned(before, status.conditions()).forEach(this::record);
             LinkStatus.turned(store.getStatus(), status).forEach(this::record);
             RestoreReport.turned(store.getStatus(), status).forEach(this::record);
             BackupReport.turned(store.getStatus(), status).forEach(this::record);

@@ -1,7 +1,6 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.admin.Nodes;
-import dev.stator.operator.api.BackupStatus;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.EventLog;
@@ -73,8 +72,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     private volatile @Nullable Platform platform;
     private final Clock clock;
     private final Installation installation;
-    private final Map<ResourceID, Boolean> unavailable = new ConcurrentHashMap<>();
-    private final Map<ResourceID, BackupStatus> backups = new ConcurrentHashMap<>();
+    private final Map<ResourceID, LastPass> lastPasses = new ConcurrentHashMap<>();
     private final Set<ResourceID> planned = ConcurrentHashMap.newKeySet();
     private final Executor failedPods = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "failed-pods");
@@ -108,18 +106,14 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 turns,
                 new LastAnswers(),
                 new StatusThrottle(),
+                new ConditionEvents(),
                 new ConcurrentHashMap<>(),
                 new ConcurrentHashMap<>());
     }
 
-    /** Returns of each store whether it should serve and has partitions with too few nodes. */
-    public Map<ResourceID, Boolean> unavailable() {
-        return Map.copyOf(unavailable);
-    }
-
-    /** Returns the results of backups, for each store that declares them. */
-    public Map<ResourceID, BackupStatus> backups() {
-        return Map.copyOf(backups);
+    /** Returns the stores that this operator manages. */
+    public Map<ResourceID, LastPass> lastPasses() {
+        return Map.copyOf(lastPasses);
     }
 
     @Override
@@ -130,7 +124,12 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
             planned.add(ResourceID.fromResource(known));
         }
         UpdateControl<KeyValueStore> control = UpdateControl.noUpdate();
-        pass(known).ifPresent(control::rescheduleAfter);
+        try {
+            pass(known).ifPresent(control::rescheduleAfter);
+        } catch (RuntimeException e) {
+            lastPasses.put(ResourceID.fromResource(known), LastPass.of(known, true));
+            throw e;
+        }
         return control;
     }
 
@@ -159,14 +158,15 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 : installation.other(store.getMetadata().getNamespace(), clock.instant());
         if (other.isPresent()) {
             shared.budgets().remove(Names.of(known));
+            lastPasses.remove(ResourceID.fromResource(known));
             shared.events().record(store, StoreEvents.managedByOther(other.get()), clock.instant());
             return Optional.of(LOOK_FOR_OTHER);
         }
         if (store == null || store.getMetadata().getDeletionTimestamp() != null) {
             shared.pace().forget(known);
             shared.budgets().remove(Names.of(known));
-            unavailable.remove(ResourceID.fromResource(known));
-            backups.remove(ResourceID.fromResource(known));
+            shared.conditions().forget(known);
+            lastPasses.remove(ResourceID.fromResource(known));
             Optional.ofNullable(known.getStatus())
                     .map(KeyValueStoreStatus::clusterId)
                     .ifPresent(shared.heard()::forget);
@@ -179,11 +179,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         Instant now = clock.instant();
         StoreJobs jobs = new StoreJobs(store, api, new JobApi(client, store), cliImage, platform(), now);
         Duration next = new ReconcilePass(shared, store, api, jobs, platform(), now).run();
-        backups.compute(
-                ResourceID.fromResource(store),
-                (id, before) ->
-                        store.getStatus() == null ? null : store.getStatus().backup());
-        unavailable.put(ResourceID.fromResource(store), isUnavailable(store));
+        lastPasses.put(ResourceID.fromResource(store), LastPass.of(store, false));
         return Optional.of(next);
     }
 
@@ -202,14 +198,6 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
             }
         }
         return true;
-    }
-
-    private static boolean isUnavailable(KeyValueStore store) {
-        return !store.getSpec().stopped()
-                && store.getStatus() != null
-                && store.getStatus().conditions().stream()
-                        .anyMatch(condition -> condition.getType().equals("QuorumAvailable")
-                                && condition.getStatus().equals("False"));
     }
 
     /**

@@ -41,7 +41,7 @@ final class ZoneSpread {
                         "ZoneUnused",
                         fact + ", although zone " + unused.get(PoolSizes.poolOf(member.name()))
                                 + " has a host: replace the disk of " + member.name()
-                                + " once EvictionAllowed is True; see \"A lost disk\" in docs/OPERATIONS.md"))
+                                + " once EvictionAllowed is True; see \"Replace a disk\" in docs/OPERATIONS.md"))
                 .orElseGet(() -> ConditionValue.yes("TooFewZones", fact + ", since no other zone has a host for them"));
     }
 }
