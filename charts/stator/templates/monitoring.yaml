@@ -39,6 +39,7 @@ metadata:
     {{- include "stator.monitoringLabels" . | nindent 4 }}
 spec:
   {{- $rules := .Files.Get "monitoring/rules.yaml" }}
+  {{- $rules = replace "stator_operator_ready" (printf "stator_operator_ready{namespace=%q}" .Release.Namespace) $rules }}
   {{- with $monitoring.manual }}
   {{- $linked := regexReplaceAll "(runbook: docs/OPERATIONS.md)(#\\S+)" $rules "${1}${2}\n      runbook_url: MANUAL${2}" }}
   {{- $rules = replace "MANUAL" . $linked }}

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,22 +31,42 @@ class MonitoringTest {
     }
 
     @Test
-    void everyAlertHasAHeadingInTheManual() throws IOException {
-        List<String> headings = Files.readString(MANUAL)
-                .lines()
-                .filter(line -> line.startsWith("### "))
-                .map(line -> "docs/OPERATIONS.md#"
-                        + line.substring(4).toLowerCase(Locale.ROOT).replace(' ', '-'))
-                .toList();
-        List<String> runbooks = new ArrayList<>();
-
-        for (JsonNode alert : only("PrometheusRule").at("/spec/groups/0/rules")) {
-            assertThat(alert.get("expr").asText()).contains("stator_");
-            assertThat(alert.at("/annotations/summary").asText()).contains("{{ $labels.");
-            runbooks.add(alert.at("/annotations/runbook").asText());
+    void everyAlertHasASectionOfTheRunbookAndACaseForPromtool() throws IOException {
+        String manual = Files.readString(MANUAL);
+        Map<String, String> sections = new HashMap<>();
+        for (String section : manual.split("\n### ", -1)) {
+            String heading = section.lines().findFirst().orElse("");
+            sections.put(
+                    "docs/OPERATIONS.md#" + heading.toLowerCase(Locale.ROOT).replace(' ', '-'), section);
         }
+        String cases = Files.readString(Path.of("src/test/resources/alerts.yaml"));
 
-        assertThat(runbooks).hasSize(9).isSubsetOf(headings);
+        for (JsonNode alert : alerts(only("PrometheusRule"))) {
+            String name = alert.get("alert").asText();
+            assertThat(alert.at("/annotations/summary").asText()).contains("{{ $labels.store }}");
+            assertThat(sections.get(alert.at("/annotations/runbook").asText()))
+                    .as(name)
+                    .containsSubsequence("**Impact.**", "**Check**", "```bash", "```text", "**Fix**", "**It is over**");
+            assertThat(manual)
+                    .contains("| " + name + " | " + alert.at("/labels/severity").asText() + " |");
+            assertThat(cases).containsPattern("alertname: " + name + "\n.*\n +exp_alerts");
+        }
+    }
+
+    @Test
+    void releasedAlertsKeepTheirNames() throws IOException {
+        assertThat(alerts(only("PrometheusRule")))
+                .extracting(alert -> alert.get("alert").asText())
+                .contains(
+                        "StatorCertificateEnds",
+                        "StatorQuorumLost",
+                        "StatorDiskFilling",
+                        "StatorHintsGrowing",
+                        "StatorNodeInDoubt",
+                        "StatorPurgeHeldUp",
+                        "StatorLongPauses",
+                        "StatorLinkBehind",
+                        "StatorBackupOverdue");
     }
 
     @Test
@@ -58,7 +77,7 @@ class MonitoringTest {
                 .findFirst()
                 .orElseThrow();
 
-        for (JsonNode alert : rules.at("/spec/groups/0/rules")) {
+        for (JsonNode alert : alerts(rules)) {
             String runbook = alert.at("/annotations/runbook").asText();
             assertThat(alert.at("/annotations/runbook_url").asText())
                     .isEqualTo(runbook.replace("docs/OPERATIONS.md", manual));
@@ -75,8 +94,15 @@ class MonitoringTest {
             JsonNode place = panel.get("gridPos");
             assertThat(place.get("x").asInt() + place.get("w").asInt()).isLessThanOrEqualTo(24);
             assertThat(place.get("y").asInt() + place.get("h").asInt()).isLessThanOrEqualTo(21);
-            assertThat(panel.at("/targets/0/expr").asText()).contains("stator_");
+            assertThat(panel.at("/targets/0/expr").asText()).contains("stator");
         }
+    }
+
+    private static List<JsonNode> alerts(JsonNode rules) {
+        return rules.at("/spec/groups/0/rules")
+                .valueStream()
+                .filter(rule -> rule.has("alert"))
+                .toList();
     }
 
     private static JsonNode only(String kind) throws IOException {

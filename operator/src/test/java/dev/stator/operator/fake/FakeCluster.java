@@ -266,7 +266,7 @@ public final class FakeCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Gives a node an empty disk, as "A lost disk" of the manual does. */
+    /** Gives a node an empty disk, as "Replace a disk" of the manual does. */
     public void replaceDisk(String node) {
         client.persistentVolumeClaims().withName("data-" + node).delete();
         client.pods().withName(node).delete();
