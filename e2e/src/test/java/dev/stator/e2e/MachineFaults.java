@@ -20,14 +20,14 @@ import java.util.Objects;
  * faults.c} intercepts calls of the processes to the C library; the product itself has no code for this. Needs Linux
  * and a C compiler.
  */
-final class MachineFaults {
+public final class MachineFaults {
     private static final int NODES = 5;
     private static final int AHEAD = 0;
     private static final int DRIFT = 8;
     private static final int FAILING = 16;
     private static final int FAILED = 24;
     private static final int DELAY = 32;
-    private static final int BYTES = 40;
+    private static final int BYTES = 48;
 
     private final Path library;
     private final Path orders;
@@ -38,7 +38,7 @@ final class MachineFaults {
     }
 
     /** Builds the library in this directory, for the nodes of {@link Cluster#FIVE}. */
-    static MachineFaults in(Path directory) throws IOException {
+    public static MachineFaults in(Path directory) throws IOException {
         MachineFaults faults = new MachineFaults(directory.resolve("libfaults.so"), directory.resolve("faults"));
         Shell shell = new Shell(directory);
         if (shell.bash("[ $(uname) = Linux ] && command -v cc", Eventually.GUARD_SECONDS)
@@ -57,7 +57,11 @@ final class MachineFaults {
         return faults;
     }
 
-    void assumePossible() {
+    public Path library() {
+        return library;
+    }
+
+    public void assumePossible() {
         assumeThat(Files.exists(library))
                 .as("wrong clocks and failing or slow fsyncs need Linux and a C compiler, cc")
                 .isTrue();

@@ -8,6 +8,9 @@
  *   int64 how many of the next fsyncs fail with EIO, each once
  *   int64 how many have failed (told by the node)
  *   int64 nanoseconds that each fsync takes longer
+ *   int64 percent of each file system that seem to be used; 0 for the truth
+ *
+ * In a pod, $TEST_FAULTS_FILE names the file, and the node creates it.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -18,6 +21,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/statvfs.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -28,6 +32,7 @@ struct orders {
     volatile int64_t failing;
     volatile int64_t failed;
     volatile int64_t delay;
+    volatile int64_t used;
 };
 
 static struct orders *orders;
@@ -36,10 +41,24 @@ static int (*real_gettime)(clockid_t, struct timespec *);
 static int (*real_fsync)(int);
 static int (*real_fdatasync)(int);
 
+static void follow(int shared) {
+    if (shared < 0) return;
+    void *memory = ftruncate(shared, sizeof(struct orders)) != 0
+        ? MAP_FAILED
+        : mmap(NULL, sizeof(struct orders), PROT_READ | PROT_WRITE, MAP_SHARED, shared, 0);
+    close(shared);
+    if (memory == MAP_FAILED) return;
+    struct timespec now;
+    real_gettime(CLOCK_MONOTONIC, &now);
+    began = now.tv_sec * 1000000000LL + now.tv_nsec;
+    orders = memory;
+}
+
 __attribute__((constructor)) static void wake(void) {
     real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
     real_fsync = dlsym(RTLD_NEXT, "fsync");
     real_fdatasync = dlsym(RTLD_NEXT, "fdatasync");
+    if (getenv("TEST_FAULTS_FILE") != NULL) follow(open(getenv("TEST_FAULTS_FILE"), O_RDWR | O_CREAT, 0666));
     const char *directory = getenv("STATOR_TEST_FAULTS");
     int cmdline = open("/proc/self/cmdline", O_RDONLY);
     static char words[1 << 16];
@@ -55,15 +74,7 @@ __attribute__((constructor)) static void wake(void) {
     if (name == NULL) return;
     char path[4096];
     snprintf(path, sizeof path, "%s%s", directory, name);
-    int shared = open(path, O_RDWR);
-    if (shared < 0) return;
-    void *memory = mmap(NULL, sizeof(struct orders), PROT_READ | PROT_WRITE, MAP_SHARED, shared, 0);
-    close(shared);
-    if (memory == MAP_FAILED) return;
-    struct timespec now;
-    real_gettime(CLOCK_MONOTONIC, &now);
-    began = now.tv_sec * 1000000000LL + now.tv_nsec;
-    orders = memory;
+    follow(open(path, O_RDWR));
 }
 
 static int64_t off(void) {
@@ -131,4 +142,21 @@ int fsync(int file) {
 int fdatasync(int file) {
     delay();
     return fails() ? -1 : real_fdatasync(file);
+}
+
+static int measure(const char *function, const char *path, struct statvfs *space) {
+    int (*real)(const char *, struct statvfs *) = dlsym(RTLD_NEXT, function);
+    int result = real(path, space);
+    if (result == 0 && orders != NULL && orders->used != 0) {
+        space->f_bfree = space->f_bavail = space->f_blocks / 100 * (100 - orders->used);
+    }
+    return result;
+}
+
+int statvfs(const char *restrict path, struct statvfs *restrict space) {
+    return measure("statvfs", path, space);
+}
+
+int statvfs64(const char *restrict path, struct statvfs64 *restrict space) {
+    return measure("statvfs64", path, (struct statvfs *)space); /* the same layout with 64 bits */
 }

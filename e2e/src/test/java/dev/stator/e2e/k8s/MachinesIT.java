@@ -57,7 +57,7 @@ class MachinesIT {
             measured("the drain of " + old + " has ended", begun);
             machines.destroy(old);
             kubectl.run("delete", "node", old);
-            kubectl.script(Readme.recipe("A lost disk").replace("cart-std-1", pod));
+            Runbook.replaceDisk(kubectl, pod);
             Eventually.inKubernetes("the empty pod").until(() -> cart.isReady(pod));
         }
         cart.awaitReady();
@@ -124,7 +124,7 @@ class MachinesIT {
         String advice = cart.awaitMessage("SpreadOverZones", "ZoneUnused", "replace the disk of");
         String crowded = advice.replaceFirst(".*replace the disk of (\\S+) .*", "$1");
         cart.awaitCondition("EvictionAllowed", "status", "True");
-        kubectl.script(Readme.recipe("A lost disk").replace("cart-std-1", crowded));
+        Runbook.replaceDisk(kubectl, crowded);
         cart.awaitCondition("SpreadOverZones", "status", "True");
         cart.awaitReady();
 

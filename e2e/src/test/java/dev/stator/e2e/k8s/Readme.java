@@ -37,6 +37,10 @@ final class Readme {
         return read(CLIENT).replaceFirst("image: \\S+", "image: " + image);
     }
 
+    static String manual() {
+        return read(MANUAL);
+    }
+
     /** Returns the first script under a heading of the manual. */
     static String recipe(String heading) {
         return block(MANUAL, "## " + heading, "bash");

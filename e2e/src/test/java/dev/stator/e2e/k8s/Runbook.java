@@ -1,0 +1,44 @@
+package dev.stator.e2e.k8s;
+
+import dev.stator.testkit.Eventually;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The commands of one section of the runbook, docs/OPERATIONS.md. Those of an alert begin with its check. */
+record Runbook(List<String> scripts) {
+    /** The node that the commands name. */
+    static final String NODE = "cart-std-1";
+
+    /** @param link the page and the anchor, as an alert has them, or the anchor alone */
+    static Runbook at(String link) {
+        String anchor = link.substring(link.indexOf('#') + 1);
+        for (String section : Readme.manual().split("\n### ", -1)) {
+            String heading = section.lines().findFirst().orElse("");
+            if (heading.toLowerCase(Locale.ROOT).replace(' ', '-').equals(anchor)) {
+                return new Runbook(Pattern.compile("(?s)```bash\n(.*?)```")
+                        .matcher(section)
+                        .results()
+                        .map(block -> block.group(1))
+                        .toList());
+            }
+        }
+        throw new AssertionError("the runbook has no section " + anchor);
+    }
+
+    /** Repeats the script until its check allows the replacement, since the budget follows a change within seconds. */
+    static void replaceDisk(Kubectl kubectl, String node) {
+        Eventually.byKubectl("the replacement of the disk of " + node)
+                .untilAsserted(() -> at("replace-a-disk").run(kubectl, 0, Map.of(NODE, node)));
+    }
+
+    /** @param values what a reader puts in for the words of the script */
+    String run(Kubectl kubectl, int script, Map<String, String> values) {
+        String commands = scripts.get(script);
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            commands = commands.replace(value.getKey(), value.getValue());
+        }
+        return kubectl.script(commands);
+    }
+}
