@@ -23,8 +23,12 @@ final class K3sMachine implements Machine {
     private static final String DIRECTORY = "/tmp/";
     static final Duration START_MAX = Duration.ofMinutes(5);
 
-    /** Gives DNS and the provisioner of volumes a share of the processors, and prints a token for {@link ApiServer}. */
+    /**
+     * Gives DNS and the provisioner of volumes a share of the processors, and prints a token for {@link ApiServer}. It
+     * also drops the packets for Services without endpoints, which would leave the cluster once a NetworkPolicy exists.
+     */
     private static final String SET_UP = """
+            iptables -t mangle -A POSTROUTING -d 10.43.0.0/16 -j DROP
             kubectl -n kube-system apply -f requests.yaml >&2
             kubectl -n kube-system delete pods --all --wait=false >&2
             kubectl -n default create serviceaccount tests >&2

@@ -93,8 +93,10 @@ class OnCallIT {
         installed.close();
     }
 
+    /** Also removes what a failed incident may have left. */
     @BeforeEach
     void awaitHealth() {
+        installed.deleteNamespaces("eu", "us", "bucket");
         kubectl.run("uncordon", host);
         installed.operator().run("scale", "deployment/stator-operator", "--replicas=1");
         cart.apply();
@@ -410,7 +412,6 @@ class OnCallIT {
                 .contains("credentials");
         incident.fix(Map.of("NEW_ID", "tester", "NEW_KEY", Bucket.SECRET_KEY));
         incident.awaitEnd();
-        installed.deleteNamespaces("bucket");
     }
 
     @Test
