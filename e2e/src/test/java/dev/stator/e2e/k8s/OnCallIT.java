@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -63,6 +67,18 @@ class OnCallIT {
               nodePools: [{name: std, replicas: 1, %s}]
             """.formatted(KubernetesStore.SMALL_PODS);
 
+    /** Reports a failure at once, and ends its fault, so that the next incident finds a healthy store. */
+    @RegisterExtension
+    final TestWatcher afterFailure = new TestWatcher() {
+        @Override
+        public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+            System.out.println(context.getDisplayName() + " has failed: " + cause);
+            kubectl.run("uncordon", host);
+            installed.operator().run("scale", "deployment/stator-operator", "--replicas=1");
+            kubectl.run("delete", "pvc/data-" + NODE, "pod/" + NODE, "--wait=false", "--ignore-not-found");
+        }
+    };
+
     private Installation installed;
     private Prometheus prometheus;
     private Dashboard dashboard;
@@ -93,12 +109,9 @@ class OnCallIT {
         installed.close();
     }
 
-    /** Also removes what a failed incident may have left. */
     @BeforeEach
     void awaitHealth() {
         installed.deleteNamespaces("eu", "us", "bucket");
-        kubectl.run("uncordon", host);
-        installed.operator().run("scale", "deployment/stator-operator", "--replicas=1");
         cart.apply();
         cart.awaitReady();
         cart.awaitCondition("EvictionAllowed", "status", "True");
@@ -199,7 +212,7 @@ class OnCallIT {
     void nodeIsKilledAgainAndAgain() {
         faults.killAgainAndAgain(NODE, Duration.ofSeconds(12));
 
-        assertThat(incident.awaitAlert("StatorNodeRestarting", 30, STORE, NODE)).contains("\"exitCode\":137");
+        assertThat(incident.awaitAlert("StatorNodeRestarting", 60, STORE, NODE)).contains("\"exitCode\":137");
         incident.fix(Map.of("CPU", "25m", "MEMORY", "1500Mi"));
         cart.awaitReady();
         incident.awaitEnd("StatorNodeDown");
@@ -446,7 +459,7 @@ class OnCallIT {
 
         Incident deletion = new Incident(prometheus, inEu);
         inEu.run("delete", "kvs/cart");
-        installed.deleteNamespaces("eu", "us");
+        us.kubectl().run("delete", "kvs/cart");
         watchFor(Duration.ofMinutes(15));
         deletion.awaitEnd();
     }

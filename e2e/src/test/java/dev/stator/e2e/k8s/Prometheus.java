@@ -99,12 +99,16 @@ final class Prometheus {
                 .get("spec");
     }
 
-    /** Divides the windows and waits of rules or queries, and the one threshold that is a waiting time. */
+    /**
+     * Divides the windows and waits of rules or queries, and the one threshold that is a waiting time. The window for
+     * restarts stays longer, since kubelet's back-off is not divided.
+     */
     static String divided(String rules) {
         return TIME.matcher(rules)
                 .replaceAll(time -> time.group(1)
                         + Integer.parseInt(time.group(2)) * (time.group(3).equals("h") ? 3600 : 60) / DIVISOR + "s")
-                .replace(LAG_MAX + 600, LAG_MAX + 600 / DIVISOR);
+                .replace(LAG_MAX + 600, LAG_MAX + 600 / DIVISOR)
+                .replace("[" + 1800 / DIVISOR + "s]) >= 3", "[600s]) >= 3");
     }
 
     private static ObjectNode config(JsonNode podMonitor) {
