@@ -20,6 +20,16 @@ final class KubernetesStore {
     /** The fields of a pool whose pods start quickly, and fit on two cores beside the pods of all other tests. */
     static final String SMALL_PODS = "resources: {requests: {cpu: 25m}}, template: {" + QUICK_START + "}";
 
+    static final String ONE_NODE = """
+            apiVersion: stator.dev/v1alpha1
+            kind: KeyValueStore
+            metadata: {name: cart}
+            spec:
+              partitions: 16
+              replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
+              nodePools: [{name: std, replicas: 1, %s}]
+            """.formatted(SMALL_PODS);
+
     private static final String LABEL = "app.kubernetes.io/instance=cart";
 
     /** Identifies a start of a node: it changes when the pod is replaced or its container starts again. */

@@ -57,15 +57,6 @@ class OnCallIT {
               nodePools:
               - {name: std, replicas: 3, resources: {requests: {cpu: 25m}}, %s}
             """.formatted(PodFaults.TEMPLATE);
-    private static final String ONE_NODE = """
-            apiVersion: stator.dev/v1alpha1
-            kind: KeyValueStore
-            metadata: {name: cart}
-            spec:
-              partitions: 16
-              replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
-              nodePools: [{name: std, replicas: 1, %s}]
-            """.formatted(KubernetesStore.SMALL_PODS);
 
     /** Reports a failure at once, and ends its fault, so that the next incident finds a healthy store. */
     @RegisterExtension
@@ -440,9 +431,9 @@ class OnCallIT {
                 "--from-file=tls.key",
                 "--from-file=ca.crt=tls.crt");
         Incident expiry = new Incident(prometheus, inEu);
-        KubernetesStore eu =
-                KubernetesStore.withoutClient(inEu, ONE_NODE + "  tls: {type: UserManaged, secretName: cart-own}\n");
-        KubernetesStore us = KubernetesStore.withoutClient(installed.openNamespace("us"), ONE_NODE);
+        KubernetesStore eu = KubernetesStore.withoutClient(
+                inEu, KubernetesStore.ONE_NODE + "  tls: {type: UserManaged, secretName: cart-own}\n");
+        KubernetesStore us = KubernetesStore.withoutClient(installed.openNamespace("us"), KubernetesStore.ONE_NODE);
         eu.awaitReady();
         us.awaitReady();
         RegionsIT.link(eu, us);

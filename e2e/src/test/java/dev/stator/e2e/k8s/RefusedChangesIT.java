@@ -37,6 +37,43 @@ class RefusedChangesIT {
     }
 
     @Test
+    void runningStoreGetsALabelThatANewPolicyDemandsOfAllUpdates(Installation installed) {
+        Kubectl kubectl = installed.openNamespace("costs");
+        KubernetesStore store = KubernetesStore.withoutClient(kubectl, KubernetesStore.ONE_NODE);
+        store.awaitReady();
+        Map<String, KubernetesStore.Start> before = store.starts();
+        kubectl.apply("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: costs}
+                spec:
+                  matchConstraints:
+                    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: costs}}
+                    resourceRules:
+                    - apiGroups: ['', apps]
+                      apiVersions: [v1]
+                      operations: [CREATE, UPDATE]
+                      resources: [pods, statefulsets]
+                  validations: [{expression: "'cost' in object.metadata.labels"}]
+                ---
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: costs}
+                spec: {policyName: costs, validationActions: [Deny]}
+                """);
+        Eventually.byKubectl("the policy")
+                .until(() -> kubectl.attempt("annotate", "--dry-run=server", "statefulset/cart-std", "try=1")
+                        .err()
+                        .contains("denied"));
+
+        store.patch("{commonMetadata: {labels: {cost: shop}}}");
+
+        store.awaitReplacement("cart-std-0", before);
+        store.awaitReady();
+        installed.deleteNamespaces("costs");
+    }
+
+    @Test
     void fewerNodesThanCopiesAreRefused(Installation installed) {
         installed.cart();
 

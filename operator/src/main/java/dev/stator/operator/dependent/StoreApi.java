@@ -3,6 +3,7 @@ package dev.stator.operator.dependent;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.desired.DisruptionBudget;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.desired.RingDocument;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -203,6 +205,41 @@ public final class StoreApi {
         client.resource(object).lockResourceVersion().delete();
         admitted.forget(object);
         logWrite("deleted", object, "");
+    }
+
+    /**
+     * Gives a StatefulSet and its pods the common labels and annotations of its successor. Kubernetes must update them
+     * all to pass the pods on, and would try without end if a policy refused that. Such a policy refuses these writes.
+     */
+    public void prepareSuccession(StatefulSet live, StatefulSet successor, List<Pod> pods) {
+        ObjectMetadata own = commonPart(successor.getMetadata());
+        client.resource(live.edit()
+                        .editMetadata()
+                        .addToLabels(own.labels())
+                        .addToAnnotations(own.annotations())
+                        .endMetadata()
+                        .build())
+                .update();
+        String patch = Serialization.asJson(
+                Map.of("metadata", commonPart(successor.getSpec().getTemplate().getMetadata())));
+        pods.stream()
+                .filter(pod -> controller(pod)
+                        .filter(owner ->
+                                owner.getUid().equals(live.getMetadata().getUid()))
+                        .isPresent())
+                .forEach(pod -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
+    /** Returns the entries whose keys {@code spec.commonMetadata} has, except those that tell the operator of a pod. */
+    private ObjectMetadata commonPart(ObjectMeta wanted) {
+        ObjectMetadata common = ObjectMetadata.NONE.with(store.getSpec().commonMetadata());
+        BinaryOperator<Map<String, String>> part = (all, keys) -> all.entrySet().stream()
+                .filter(entry ->
+                        keys.containsKey(entry.getKey()) && !entry.getKey().startsWith("stator.dev/"))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return new ObjectMetadata(
+                part.apply(wanted.getLabels(), common.labels()),
+                part.apply(wanted.getAnnotations(), common.annotations()));
     }
 
     /** Deletes a StatefulSet and leaves its pods running. One of the same name takes them over. */

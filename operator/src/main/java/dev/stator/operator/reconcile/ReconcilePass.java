@@ -223,8 +223,10 @@ final class ReconcilePass {
         }
         List<PersistentVolumeClaim> claims = api.volumes().claims();
         api.volumes().keep(claims, statefulSets.values());
-        if (statefulSets.values().stream().anyMatch(VolumeSizes::isRemade)) {
-            throw new EarlyEnd(SOON); // it is made again, and takes its pods back
+        for (StatefulSet set : statefulSets.values()) {
+            if (VolumeSizes.isRemade(set)) { // it is made again, and takes its pods back
+                throw VolumeSizes.overdue(set, now).map(this::refuse).orElseGet(() -> new EarlyEnd(SOON));
+            }
         }
         if (!store.getSpec().paused() && api.volumes().removeDiskless(claims, statefulSets)) {
             throw new EarlyEnd(AT_ONCE);
@@ -369,7 +371,7 @@ final class ReconcilePass {
             Absences absences = plan.absences();
             sizes.remake(
                     wanted,
-                    running.seen(),
+                    running,
                     plan.growth(),
                     () -> budgetWriter.write(store, api, absences.closedForAll(), absences.laterFailures()));
             applyObjects(data);

@@ -6,11 +6,12 @@ import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.dependent.VolumeApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.plan.VolumeGrowth;
-import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.status.StoreEvents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.function.Consumer;
 
 /** Lets volumes grow, and gives new ones the size and the metadata in the resource. */
 final class VolumeSizes {
+    private static final Duration DELETION_MAX = Duration.ofMinutes(2);
+
     private final KeyValueStore store;
     private final StoreApi api;
     private final Consumer<StoreEvent> events;
@@ -43,6 +46,19 @@ final class VolumeSizes {
                 && set.getMetadata().getFinalizers().contains("orphan");
     }
 
+    /** Says so if Kubernetes has not finished the deletion of such a StatefulSet in time. */
+    static Optional<Hold> overdue(StatefulSet set, Instant now) {
+        String name = set.getMetadata().getName();
+        return Optional.of(Hold.stuck(
+                        "RefusedByKubernetes",
+                        "Kubernetes does not finish the deletion of StatefulSet " + name
+                                + ", so no pod of it is replaced: a policy may refuse updates of it or its pods, "
+                                + "which 'kubectl annotate --dry-run=server statefulset/" + name + " try=1' shows"))
+                .filter(hold -> Instant.parse(set.getMetadata().getDeletionTimestamp())
+                        .plus(DELETION_MAX)
+                        .isBefore(now));
+    }
+
     /**
      * Deletes StatefulSets that make other volumes, and takes them out of {@code wanted}. A StatefulSet never changes
      * its claim template, so the next pass makes another one, which takes over the pods. A dry run shows first that
@@ -53,7 +69,7 @@ final class VolumeSizes {
      */
     void remake(
             Map<HasMetadata, Optional<? extends HasMetadata>> wanted,
-            Observed seen,
+            ReconcilePass.Running running,
             VolumeGrowth growth,
             Runnable beforeDeletion) {
         if (store.getSpec().stopped()) {
@@ -67,8 +83,9 @@ final class VolumeSizes {
                         && wanted.getOrDefault(set, Optional.empty()).orElse(null) instanceof StatefulSet live
                         && (!VolumeApi.haveSameMetadata(set, live)
                                 || !VolumeApi.haveSameSize(set, live)
-                                        && growth.concernsNewVolumes(pool.name(), seen))) {
+                                        && growth.concernsNewVolumes(pool.name(), running.seen()))) {
                     api.dryRuns().requireAdmitted(set);
+                    api.prepareSuccession(live, set, running.pods());
                     beforeDeletion.run();
                     api.deleteWithoutPods(live);
                     wanted.remove(set);

@@ -14,8 +14,12 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyEgressRule;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
@@ -215,6 +219,58 @@ class WebhooksTest {
 
         assertThat(cluster.all(Service.class)).isNotEmpty().noneMatch(WebhooksTest::hasTeam);
         assertThat(cluster.all(Pod.class)).noneMatch(WebhooksTest::hasTeam);
+    }
+
+    @Test
+    void statefulSetAndItsPodsGetADemandedLabelBeforeItIsDeleted() {
+        cluster.applyAndRest(CART);
+        cluster.admitBy(Webhook.demanding("team"));
+        cluster.apply(LABELLED);
+        List<HasMetadata> toUpdate = new ArrayList<>();
+
+        cluster.operator((operator, request, write) -> {
+                    if (request.method().equals("DELETE")) {
+                        toUpdate.addAll(cluster.all(StatefulSet.class));
+                        toUpdate.addAll(cluster.all(Pod.class));
+                    }
+                })
+                .reconcile(cluster.store());
+
+        assertThat(toUpdate).hasSize(4).allMatch(WebhooksTest::hasTeam);
+    }
+
+    @Test
+    void statefulSetThatCannotBeUpdatedIsNotDeleted() {
+        Webhook ofUpdates = object -> Optional.of("denied: no updates")
+                .filter(any -> object.get("metadata").has("uid"));
+        cluster.applyAndRest(CART);
+        cluster.admitBy(ofUpdates.on("StatefulSet"));
+
+        cluster.applyAndRest(LABELLED);
+
+        assertThat(uids(StatefulSet.class)).containsExactly("statefulset-cart-std-1");
+        assertThat(cluster.message("Degraded")).contains("no updates");
+    }
+
+    @Test
+    void deletionOfAStatefulSetThatDoesNotEndIsReported() {
+        cluster.applyAndRest(CART);
+        Resource<StatefulSet> set = cluster.api().apps().statefulSets().withName("cart-std");
+        set.edit(live -> live.edit()
+                .editMetadata()
+                .addToFinalizers("orphan")
+                .endMetadata()
+                .build());
+        set.delete();
+        cluster.pass(Duration.between(
+                cluster.now(), Instant.parse(set.get().getMetadata().getDeletionTimestamp())));
+        cluster.operator().reconcile(cluster.store());
+        assertThat(cluster.condition("Degraded")).isEqualTo("False NothingWrong");
+
+        cluster.pass(Duration.ofMinutes(3));
+        cluster.operator().reconcile(cluster.store());
+
+        assertThat(cluster.message("Degraded")).contains("does not finish the deletion of StatefulSet cart-std");
     }
 
     @Test
