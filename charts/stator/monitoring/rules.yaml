@@ -25,13 +25,13 @@ groups:
 
   # The faults of single nodes. They need no operator. The label "cause" completes a sentence about the node.
   - record: stator:node_fault
-    expr: stator:node_unreachable unless on (namespace, pod) up
+    expr: stator:node_unreachable unless on (namespace, pod) up{store!=""}
     labels: {fault: down, cause: has no running pod}
   - record: stator:node_fault
-    expr: stator:node_unreachable and on (namespace, pod) (up == 0 and scrape_duration_seconds > 1)
+    expr: stator:node_unreachable and on (namespace, pod) (up{store!=""} == 0 and scrape_duration_seconds > 1)
     labels: {fault: down, cause: "does not answer, so it hangs or its host is gone"}
   - record: stator:node_fault
-    expr: stator:node_unreachable and on (namespace, pod) (up == 0 and scrape_duration_seconds <= 1)
+    expr: stator:node_unreachable and on (namespace, pod) (up{store!=""} == 0 and scrape_duration_seconds <= 1)
     labels: {fault: down, cause: "refuses connections, so its process has exited"}
   - record: stator:node_fault
     expr: >-

@@ -173,7 +173,7 @@ class OnCallIT {
         assertThat(dashboard.value("Failed requests")).isZero();
         assertThat(dashboard.value("Fullest disk")).isBetween(0.0, 0.8);
         assertThat(dashboard.value("Certificate expires in"))
-                .isGreaterThan(Duration.ofDays(14).toSeconds());
+                .isGreaterThan((double) Duration.ofDays(14).toSeconds());
     }
 
     @Test
@@ -264,7 +264,7 @@ class OnCallIT {
         NODES.forEach(node -> faults.throttle(node, "100m"));
         startRequests("burst", "--parallel --parallel-max 200 -X PUT -d tea");
         try {
-            incident.awaitAlert(FELT, 15, STORE, "is overloaded");
+            assertThat(incident.awaitAlert(FELT, 15, STORE, "is overloaded")).contains("the node is overloaded");
             incident.fix(Map.of("CPU", "100m", "MEMORY", "1500Mi"));
             cart.awaitReady();
             incident.awaitEnd("StatorNodeSlow", "StatorLongPauses");

@@ -31,7 +31,7 @@ public record ClusterEventLogger(String node, Internode internode, Consumer<Thro
         String peer = internode.nameOf(now.diskId());
         if (now.state() == MemberRecord.State.SUSPECT && before.state() != now.state()) {
             log.info(
-                    "gossip suspects that a node is down peer={} notAnswering={}",
+                    "gossip suspects that a node is down peer={} reportedBy={}",
                     peer,
                     now.accusers().stream().map(internode::nameOf).toList());
         } else if (now.state() == MemberRecord.State.DEAD && before.state() != now.state()) {

@@ -3,6 +3,7 @@ package dev.stator.node.metrics;
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.node.message.DiskState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
@@ -60,10 +61,10 @@ final class PeerFaults {
     private Optional<Cause> cause(DiskId peer, boolean slowMarksCount) {
         if (!present.contains(peer)) {
             return Optional.of(Cause.DISK_LOST);
+        } else if (view.liveness(peer) != Liveness.ALIVE || !view.standing(peer).isConnected()) {
+            return Optional.of(Cause.UNREACHABLE);
         } else if (view.disk(peer) == DiskState.IN_DOUBT) {
             return Optional.of(Cause.QUARANTINED);
-        } else if (!view.isReachable(peer)) {
-            return Optional.of(Cause.UNREACHABLE);
         }
         return Optional.of(Cause.SLOW).filter(slow -> slowMarksCount && view.isSlow(peer));
     }

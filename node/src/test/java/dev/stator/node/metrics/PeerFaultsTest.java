@@ -28,7 +28,7 @@ class PeerFaultsTest {
     @Test
     void eachPeerWithAFaultIsNamedWithItsCause() {
         ClusterView view = ClusterView.of(disk(0), ring(6, Set.of(disk(4))))
-                .with(disk(1), new Standing(Liveness.ALIVE, false, true, DiskState.OK))
+                .with(disk(1), new Standing(Liveness.DEAD, false, true, DiskState.IN_DOUBT))
                 .with(disk(2), new Standing(Liveness.ALIVE, true, false, DiskState.IN_DOUBT))
                 .with(disk(3), new Standing(Liveness.ALIVE, true, true, DiskState.OK));
 

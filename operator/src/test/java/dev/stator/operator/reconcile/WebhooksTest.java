@@ -115,11 +115,8 @@ class WebhooksTest {
         cluster.applyAndRest(LARGER);
 
         assertThat(cluster.all(PersistentVolumeClaim.class))
-                .extracting(claim -> claim.getSpec()
-                        .getResources()
-                        .getRequests()
-                        .get("storage")
-                        .toString())
+                .extracting(claim -> String.valueOf(
+                        claim.getSpec().getResources().getRequests().get("storage")))
                 .containsExactly("32Gi", "32Gi", "32Gi");
         assertThat(cluster.writesOfAPass()).isEmpty();
         assertThat(cluster.condition("Degraded")).isEqualTo("False NothingWrong");
