@@ -208,18 +208,14 @@ public final class StoreApi {
     }
 
     /**
-     * Gives a StatefulSet and its pods the common labels and annotations of its successor. Kubernetes must update them
-     * all to pass the pods on, and would try without end if a policy refused that. Such a policy refuses these writes.
+     * Makes a StatefulSet as much like its successor as it can be, and gives its pods the common metadata. Kubernetes
+     * must update them all to pass the pods on, and would try without end if a policy refused that. Such a policy
+     * refuses these writes first.
      */
     public void prepareSuccession(StatefulSet live, StatefulSet successor, List<Pod> pods) {
-        ObjectMetadata own = commonPart(successor.getMetadata());
-        client.resource(live.edit()
-                        .editMetadata()
-                        .addToLabels(own.labels())
-                        .addToAnnotations(own.annotations())
-                        .endMetadata()
-                        .build())
-                .update();
+        StatefulSet last = (StatefulSet) Merge.merged(live, successor);
+        last.getSpec().setReplicas(live.getSpec().getReplicas()); // new pods would get claims of the old template
+        client.resource(last).update();
         String patch = Serialization.asJson(
                 Map.of("metadata", commonPart(successor.getSpec().getTemplate().getMetadata())));
         pods.stream()
