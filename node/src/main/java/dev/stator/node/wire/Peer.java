@@ -213,8 +213,17 @@ final class Peer implements DialTurns.Dialler {
      * old address.
      */
     void wakeUp() {
-        boolean isStuck =
-                state == State.DIALLING && !isInHandshake() && wire.nowMillis() - dialledMillis > STUCK_MILLIS;
+        boolean isUnanswered = state == State.DIALLING && !isInHandshake();
+        boolean isStuck = isUnanswered && wire.nowMillis() - dialledMillis > STUCK_MILLIS;
+        if (isUnanswered && !isStuck) { // the peer calls only once, so this dial is judged again
+            int dial = dials;
+            Runnable again = () -> {
+                if (state == State.DIALLING && dial == dials) {
+                    wakeUp();
+                }
+            };
+            connections.loop().schedule(again, STUCK_MILLIS, TimeUnit.MILLISECONDS);
+        }
         if (isStuck) {
             endSession();
         }

@@ -29,6 +29,7 @@ import dev.stator.ring.RingState;
 import dev.stator.testkit.Relay;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -368,6 +369,36 @@ final class InternodeTest {
         moved.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), moved.member()), Set.of()));
 
         one.awaitReach(moved.id, true);
+    }
+
+    @Test
+    void callJustAfterADialOfTheOldAddressBeganEndsThatDial() throws Exception {
+        WireSettings patient = new WireSettings(
+                D.frameBytesMax(),
+                D.queueBytesMax(),
+                D.ringBytesMax(),
+                D.pingMillis(),
+                3_600_000, // the dial would not end during this test
+                D.ageMillisMax(),
+                D.redialMillisMin(),
+                D.redialMillisMax(),
+                D.idleMillisMax());
+        introduce(start(3), start(4)); // the first handshake of a process is slow
+        TestNode one = start(1, 1, patient, CLUSTER, authority);
+        TestNode moved = start(2);
+        Member stale =
+                new Member(moved.id, "n2", "z", 100, Member.State.ACTIVE, new Endpoint("127.0.0.2", 1, moved.port()));
+
+        try (ServerSocket silent = new ServerSocket(moved.port(), 1, InetAddress.getByName("127.0.0.2"));
+                Socket first = new Socket();
+                Socket second = new Socket()) {
+            first.connect(silent.getLocalSocketAddress());
+            second.connect(silent.getLocalSocketAddress()); // the backlog is full, so no further dial is answered
+            one.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), stale), Set.of()));
+            moved.knows(TestNode.ring(CLUSTER, 1, List.of(one.member(), moved.member()), Set.of()));
+
+            one.awaitReach(moved.id, true);
+        }
     }
 
     @Test
