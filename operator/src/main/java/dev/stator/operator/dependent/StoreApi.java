@@ -218,12 +218,8 @@ public final class StoreApi {
         client.resource(last).update();
         String patch = Serialization.asJson(
                 Map.of("metadata", commonPart(successor.getSpec().getTemplate().getMetadata())));
-        pods.stream()
-                .filter(pod -> controller(pod)
-                        .filter(owner ->
-                                owner.getUid().equals(live.getMetadata().getUid()))
-                        .isPresent())
-                .forEach(pod -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        pods.stream().filter(pod -> isController(live, pod)).forEach(pod -> client.resource(pod)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
     /** Returns the entries whose keys {@code spec.commonMetadata} has, except those that tell the operator of a pod. */
@@ -350,8 +346,12 @@ public final class StoreApi {
 
     /** Returns whether the resource is the object's controller. */
     public boolean controls(HasMetadata object) {
+        return isController(store, object);
+    }
+
+    private static boolean isController(HasMetadata candidate, HasMetadata object) {
         return controller(object)
-                .filter(owner -> owner.getUid().equals(store.getMetadata().getUid()))
+                .filter(owner -> owner.getUid().equals(candidate.getMetadata().getUid()))
                 .isPresent();
     }
 

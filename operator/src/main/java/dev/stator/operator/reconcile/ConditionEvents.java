@@ -1,6 +1,7 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.status.StoreEvents;
@@ -64,9 +65,6 @@ final class ConditionEvents {
     }
 
     private static Condition earlier(Announced last, Condition condition) {
-        return last.conditions().stream()
-                .filter(old -> old.getType().equals(condition.getType()))
-                .findFirst()
-                .orElse(condition);
+        return ConditionValue.find(last.conditions(), condition.getType()).orElse(condition);
     }
 }
