@@ -3,6 +3,7 @@ package dev.stator.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import dev.stator.testkit.Relay;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -91,6 +92,8 @@ class ConnectionsTest {
         relay.hold();
         List<CompletableFuture<ReadResult>> next = List.of(client.get(KEY), client.get(KEY));
         CompletableFuture.anyOf(next.get(0), next.get(1)).get();
+        Eventually.await("the other request, whose timer begins when it is sent")
+                .until(() -> relay.heldMessages() > 0);
         opened.clock().advance(Duration.ofSeconds(2));
         assertThat(next).allSatisfy(read -> assertThat(read.get()).isInstanceOf(ReadResult.Found.class));
         opened.clock().advance(Duration.ofSeconds(1)); // the probe must not take an old connection for a sign of life
