@@ -13,12 +13,9 @@ import dev.stator.node.rocks.RocksEngine;
 import dev.stator.node.rocks.commit.RocksStatistics;
 import dev.stator.node.system.DiskGauge;
 import dev.stator.node.tls.TlsContexts;
-import dev.stator.node.view.ClusterView;
-import dev.stator.node.view.Liveness;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.node.wire.WireCounts;
 import dev.stator.node.wire.WireEvent;
-import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
@@ -27,14 +24,9 @@ import io.prometheus.client.Collector;
 import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Metrics that are computed at each scrape: ring, disk, queues and certificates. */
 public final class NodeMetrics extends Collector {
@@ -90,8 +82,8 @@ public final class NodeMetrics extends Collector {
 
     @Override
     public List<MetricFamilySamples> collect() {
-        List<MetricFamilySamples> all = new ArrayList<>();
-        ring(all);
+        List<MetricFamilySamples> all = new ArrayList<>(
+                RingMetrics.of(kernel.view(), settings, kernel.quarantine().isPresent()));
         all.add(gauge(
                 "stator_tree_pairs_due",
                 "Anti-entropy comparisons pending since the last change of placement or reachability.",
@@ -127,79 +119,6 @@ public final class NodeMetrics extends Collector {
                 "stator_index_built_ratio",
                 "The share of the ring whose records are indexed, 0 to 1; below 1 for a while after an upgrade.",
                 engine.indexedShare()));
-    }
-
-    private void ring(List<MetricFamilySamples> all) {
-        ClusterView view = kernel.view().orElse(null);
-        all.add(gauge(
-                "stator_in_doubt",
-                "1 if this node is quarantined after a disk rollback or damage, and serves no requests.",
-                kernel.quarantine().isPresent() ? 1 : 0));
-        all.add(gauge(
-                "stator_ring_epoch",
-                "The epoch of the current ring; 0 without one.",
-                view == null ? 0 : view.ring().epoch().number()));
-        GaugeMetricFamily members = new GaugeMetricFamily(
-                "stator_members", "Members of the ring, by whether this node can reach them.", List.of("state"));
-        if (view != null) {
-            Map<String, Integer> byState = new TreeMap<>(Map.of("reachable", 0, "unreachable", 0));
-            new PeerFaults(view)
-                    .present()
-                    .forEach(diskId ->
-                            byState.merge(view.isReachable(diskId) ? "reachable" : "unreachable", 1, Integer::sum));
-            byState.forEach((state, count) -> members.addMetric(List.of(state), count));
-        }
-        all.add(members);
-        liveness(all, view);
-        faults(all, view);
-    }
-
-    private void faults(List<MetricFamilySamples> all, @Nullable ClusterView view) {
-        GaugeMetricFamily peers = new GaugeMetricFamily(
-                "stator_peer_fault",
-                "1 for a peer that is unreachable, quarantined or slow, or has lost its disk; at most 16 peers.",
-                List.of("peer", "cause"));
-        GaugeMetricFamily partitions = new GaugeMetricFamily(
-                "stator_partitions_without_quorum",
-                "Partitions of which this node reaches too few replicas for reads or writes.",
-                List.of());
-        if (view != null) {
-            PeerFaults faults = new PeerFaults(view);
-            faults.named()
-                    .forEach(fault -> peers.addMetric(
-                            List.of(fault.peer(), fault.cause().name().toLowerCase(Locale.ROOT)), 1));
-            partitions.addMetric(List.of(), (double)
-                    faults.partitionsWithoutQuorum(settings, kernel.quarantine().isPresent()));
-        }
-        all.addAll(List.of(peers, partitions));
-        all.add(gauge(
-                "stator_in_ring",
-                "1 if this node's disk is a member of the ring.",
-                view != null && view.isAdmitted(view.self()) ? 1 : 0));
-        all.add(gauge(
-                "stator_clock_wrong",
-                "1 if this node's clock differs by more than 250 ms from the median of its peers.",
-                view != null && view.isClockOff() ? 1 : 0));
-    }
-
-    private static void liveness(List<MetricFamilySamples> all, @Nullable ClusterView view) {
-        GaugeMetricFamily members = new GaugeMetricFamily(
-                "stator_members_seen", "Members of the ring, by their state in gossip.", List.of("liveness"));
-        long slow = 0;
-        if (view != null) {
-            Map<Liveness, Integer> counts = new EnumMap<>(Liveness.class);
-            Set<DiskId> present = new PeerFaults(view).present();
-            boolean slowMarksCount = view.slowMarksCount(present);
-            for (DiskId diskId : present) {
-                counts.merge(view.liveness(diskId), 1, Integer::sum);
-                slow += slowMarksCount && view.isSlow(diskId) ? 1 : 0;
-            }
-            for (Liveness liveness : Liveness.values()) {
-                members.addMetric(List.of(liveness.name().toLowerCase(Locale.ROOT)), counts.getOrDefault(liveness, 0));
-            }
-        }
-        all.add(members);
-        all.add(gauge("stator_members_slow", "Members that answer much later than others; reads ask them last.", slow));
     }
 
     private void hints(List<MetricFamilySamples> all) {
