@@ -60,12 +60,7 @@ final class Bucket {
         Kubectl kubectl = installed.openNamespace(namespace);
         String withGlibc = installed.operatorImage();
         kubectl.apply(SERVER.formatted(withGlibc, SECRET_KEY, installed.clientImage()));
-        installed.machine().copy(SeaweedFs.program());
-        kubectl.script("""
-                kubectl wait pod/s3 --for=condition=Ready --timeout=120s
-                kubectl exec -i s3 -c weed -- sh -c 'cat > /tmp/weed && chmod +x /tmp/weed' < weed
-                rm weed
-                """);
+        kubectl.copyProgram(SeaweedFs.program(), "s3", "weed");
         Bucket bucket = new Bucket(kubectl, namespace);
         Eventually.byKubectl("the bucket")
                 .untilAsserted(() -> bucket.run("curl -sS http://127.0.0.1:8333/ && curl -fsS -X POST " + FILES));

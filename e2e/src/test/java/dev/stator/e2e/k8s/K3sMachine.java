@@ -23,12 +23,12 @@ final class K3sMachine implements Machine {
     private static final String DIRECTORY = "/tmp/";
     static final Duration START_MAX = Duration.ofMinutes(5);
 
-    /**
-     * Gives DNS and the provisioner of volumes a share of the processors, and prints a token for {@link ApiServer}. It
-     * also drops the packets for Services without endpoints, which would leave the cluster once a NetworkPolicy exists.
-     */
+    /** Packets for a Service without endpoints would otherwise leave the cluster once a NetworkPolicy exists. */
+    static final List<String> DROP_UNROUTED_PACKETS =
+            List.of("iptables", "-t", "mangle", "-A", "POSTROUTING", "-d", "10.43.0.0/16", "-j", "DROP");
+
+    /** Gives DNS and the provisioner of volumes a share of the processors, and prints a token for {@link ApiServer}. */
     private static final String SET_UP = """
-            iptables -t mangle -A POSTROUTING -d 10.43.0.0/16 -j DROP
             kubectl -n kube-system apply -f requests.yaml >&2
             kubectl -n kube-system delete pods --all --wait=false >&2
             kubectl -n default create serviceaccount tests >&2
@@ -41,6 +41,7 @@ final class K3sMachine implements Machine {
 
     private K3sMachine(K3sContainer container) {
         this.container = container;
+        run(DROP_UNROUTED_PACKETS).orFail();
         write("requests.yaml", Installation.DEFAULT_REQUESTS);
         String token = run(List.of("sh", "-ec", SET_UP)).orFail().strip();
         this.api = new ApiServer(container.getKubeConfigYaml(), token);

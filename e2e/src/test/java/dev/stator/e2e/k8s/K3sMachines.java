@@ -59,6 +59,7 @@ final class K3sMachines implements Machine {
         }
         List.of(names).parallelStream().map(this::agentOf).forEach(agent -> {
             agent.start();
+            K3sMachine.run(agent, K3sMachine.DROP_UNROUTED_PACKETS).orFail();
             images.forEach(image -> K3sMachine.load(agent, image));
         });
     }

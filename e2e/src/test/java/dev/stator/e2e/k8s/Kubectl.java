@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.testkit.Eventually;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,16 @@ final class Kubectl {
         String function = "kubectl() { command kubectl -n " + namespace + " \"$@\"; }\n";
         return machine.run(List.of("sh", "-ec", function + script.replaceAll("--timeout=\\w+", TIMEOUT)))
                 .orFail();
+    }
+
+    /** Copies a program into {@code /tmp} of a container. It becomes executable when it is complete. */
+    void copyProgram(Path program, String pod, String container) {
+        machine.copy(program);
+        script("""
+                kubectl wait pod/%2$s --for=condition=Ready --timeout=0
+                kubectl exec -i %2$s -c %3$s -- sh -c 'cat > /tmp/%1$s && chmod +x /tmp/%1$s' < %1$s
+                rm %1$s
+                """.formatted(program.getFileName(), pod, container));
     }
 
     String apply(String yaml) {

@@ -203,7 +203,9 @@ class OnCallIT {
     void nodeIsKilledAgainAndAgain() {
         faults.killAgainAndAgain(NODE, Duration.ofSeconds(12));
 
-        assertThat(incident.awaitAlert("StatorNodeRestarting", 60, STORE, NODE)).contains("\"exitCode\":137");
+        int minutes = 60; // five in real time, since kubelet's back-off is not divided
+        assertThat(incident.awaitAlert("StatorNodeRestarting", minutes, STORE, NODE))
+                .contains("\"exitCode\":137");
         incident.fix(Map.of("CPU", "25m", "MEMORY", "1500Mi"));
         cart.awaitReady();
         incident.awaitEnd("StatorNodeDown");

@@ -72,14 +72,10 @@ final class Prometheus {
         Machine machine = installed.machine();
         machine.write("config.json", config(spec(chart, "PodMonitor")).toString());
         machine.write("rules.json", divided(spec(chart, "PrometheusRule").toString()));
-        machine.copy(PROGRAM);
         Kubectl kubectl = installed.openNamespace("monitoring");
         kubectl.run("create", "configmap", "config", "--from-file=config.json", "--from-file=rules.json");
         kubectl.apply(SERVER.formatted(installed.clientImage()));
-        kubectl.script("""
-                kubectl wait pod/prometheus --for=condition=Ready --timeout=0
-                kubectl exec -i prometheus -- sh -c 'cat > /tmp/prometheus && chmod +x /tmp/prometheus' < prometheus
-                """);
+        kubectl.copyProgram(PROGRAM, "prometheus", "prometheus");
         Prometheus prometheus = new Prometheus(machine);
         Eventually.inKubernetes("the operator's metrics")
                 .ignoreExceptionsInstanceOf(AssertionError.class)
