@@ -236,26 +236,35 @@ final class DrainStory {
     private void scale() {
         replicas = morePods + quorum.get(0) + random.nextInt(5);
         log.add("scale to " + replicas);
-        apply("");
+        apply();
     }
 
     private void resize() {
         log.add("resize");
         gibibytes += 10;
-        apply("");
+        apply();
         wholePass(cluster.operator());
     }
 
-    /** A policy refuses the label in StatefulSets, or only in pods. The edit is then reverted, except for its size. */
+    /**
+     * A policy refuses a label in pods, in the template of pods, or in the template of claims, which only a new
+     * StatefulSet has. The edit is then reverted, except for its size.
+     */
     private void editWithRefusedLabel() {
         if (isWebhookDown) {
             return;
         }
         boolean resizes = random.nextBoolean();
-        log.add(resizes ? "resize with a refused label" : "refused label of pods");
         gibibytes += resizes ? 10 : 0;
-        cluster.admitBy(resizes ? webhook : mutations.and(POLICY.on("Pod")));
-        apply(", template: {metadata: {labels: {refused: 'yes'}}}");
+        if (resizes && log.size() % 2 == 0) {
+            log.add("resize with a refused label of claims");
+            cluster.admitBy(webhook.and(Webhook.forbidding("tier").on("StatefulSet")));
+            apply(", metadata: {labels: {tier: fast}}", "");
+        } else {
+            log.add(resizes ? "resize with a refused label of pods" : "refused label of pods");
+            cluster.admitBy(resizes ? webhook : mutations.and(POLICY.on("Pod")));
+            apply("", ", template: {metadata: {labels: {refused: 'yes'}}}");
+        }
         List<String> deletions = new ArrayList<>();
         for (int pass = 0; pass < 3; pass++) {
             pass(cluster, cluster.operator((operator, request, write) -> {
@@ -269,7 +278,7 @@ final class DrainStory {
         }
         assertThat(deletions).as(this::toString).isEmpty();
         cluster.admitBy(webhook);
-        apply("");
+        apply();
     }
 
     private boolean isOfServingPod(String path) {
@@ -278,8 +287,13 @@ final class DrainStory {
                 .anyMatch(pod -> path.endsWith("/" + pod.getMetadata().getName() + "/eviction"));
     }
 
-    private void apply(String moreOfPool) {
-        String pool = "replicas: %d, storage: {size: %dGi}%s".formatted(replicas, gibibytes, moreOfPool);
+    private void apply() {
+        apply("", "");
+    }
+
+    private void apply(String moreOfStorage, String moreOfPool) {
+        String pool =
+                "replicas: %d, storage: {size: %dGi%s}%s".formatted(replicas, gibibytes, moreOfStorage, moreOfPool);
         cluster.apply(FakeCluster.CART.replace("replicas: 3", pool)
                 + "  replaceLostDisksAfter: 1m\n"
                 + "  replication: {factor: %d, readQuorum: %d, writeQuorum: %d}\n".formatted(quorum.toArray()));
