@@ -7,7 +7,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Stator</name>
-  <description>An always-writable, replicated key-value store that Kubernetes users declare, scale and forget.</description>
+  <description>A leaderless, eventually consistent key-value store with a Kubernetes operator.</description>
 
   <modules>
     <module>testkit</module>

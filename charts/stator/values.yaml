@@ -24,7 +24,7 @@ replicas: 1
 # A new version of the operator upgrades this many stores at a time. The others wait until these are healthy again.
 maxStoresUpgradedAtOnce: 1
 
-# The operator logs as text or json. For nodes, see "Logs" in docs/OPERATIONS.md.
+# The operator logs as text or json. For nodes, see "Logs" in docs/operate/MONITORING.md.
 logFormat: text
 
 # The operator manages the stores in these namespaces, and has permissions there. The namespaces must exist. An empty

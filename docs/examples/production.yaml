@@ -1,4 +1,4 @@
-# A store for 500 GB of keys and values, in three zones. docs/SIZING.md explains the numbers.
+# A store for 500 GB of keys and values, in three zones. docs/operate/SIZING.md explains the numbers.
 apiVersion: stator.dev/v1alpha1
 kind: KeyValueStore
 metadata:
@@ -12,7 +12,7 @@ spec:
 
   # This concerns only local volumes: one whose Node is deleted or out of service is replaced and refilled.
   # An upgrade's next drain waits for this time and for the refill. A refill of this size takes hours, so read
-  # "Managed upgrades" in docs/DRAINS.md before you use local volumes.
+  # "Managed upgrades" in docs/operate/DRAINS.md before you use local volumes.
   replaceLostDisksAfter: 1m
 
   nodePools:
@@ -37,7 +37,7 @@ spec:
     clients:
     - podSelector: {}
 
-  # docs/BACKUP-KUBERNETES.md shows how to create the Secret.
+  # docs/operate/BACKUP.md shows how to create the Secret.
   backup:
     schedule: "0 3 * * *"
     destination: s3://backups/cart

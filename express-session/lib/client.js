@@ -23,7 +23,7 @@ class StatorError extends Error {
 
 /**
  * Sends requests to the endpoints in turn, and repeats them until a node gives a result. Only a node's response counts
- * (docs/GATEWAY.md). A deadline is a time of `performance.now()`.
+ * (docs/operate/GATEWAY.md). A deadline is a time of `performance.now()`.
  *
  * The store counts as down once a request has failed and none has had a result for half of the timeout. Until the next
  * result, a request then tries each endpoint at most once, within a quarter of the timeout.

@@ -10,7 +10,7 @@ const { Sessions } = require('./sessions.js');
 const DAY = 86_400_000;
 
 /**
- * Offers the sessions to express-session and to the application (docs/SESSIONS.md). The store never emits
+ * Offers the sessions to express-session and to the application (docs/develop/EXPRESS.md). The store never emits
  * `disconnect`, after which express-session would serve requests without their sessions.
  */
 class StatorStore extends Store {

@@ -1,6 +1,6 @@
 {{- if .Values.crds.install }}
 # Generated from the types in dev.stator.operator.api; rewritten by
-# ./mvnw -pl ring,operator test -Dtest=CrdTest -Dcrds.rewrite=true
+# ./mvnw -pl operator -am test -Dtest=CrdTest -Dgenerated.rewrite=true
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

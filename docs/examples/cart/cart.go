@@ -1,4 +1,4 @@
-// Changes a shopping cart and prints it: go run cart.go KEY [add|remove ITEM | clear]. See docs/APPLICATIONS.md.
+// Changes a shopping cart and prints it: go run cart.go KEY [add|remove ITEM | clear]. See docs/develop/APPLICATIONS.md.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Changes a shopping cart and prints it: node cart.mjs KEY [add|remove ITEM | clear]. See docs/APPLICATIONS.md.
+// Changes a shopping cart and prints it: node cart.mjs KEY [add|remove ITEM | clear]. See docs/develop/APPLICATIONS.md.
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { request } from 'node:https';

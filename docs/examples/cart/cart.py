@@ -1,4 +1,4 @@
-"""Changes a shopping cart and prints it: python3 cart.py KEY [add|remove ITEM | clear]. See docs/APPLICATIONS.md."""
+"""Changes a shopping cart and prints it: python3 cart.py KEY [add|remove ITEM | clear]. See docs/develop/APPLICATIONS.md."""
 import os, sys, time, uuid
 
 import requests

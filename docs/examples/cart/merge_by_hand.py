@@ -1,4 +1,4 @@
-"""Keeps a cart by get, merge and put: python3 merge_by_hand.py KEY add|remove ITEM. See docs/APPLICATIONS.md."""
+"""Keeps a cart by get, merge and put: python3 merge_by_hand.py KEY add|remove ITEM. See docs/develop/APPLICATIONS.md."""
 import base64, json, sys, uuid
 
 from cart import send, write

@@ -41,7 +41,7 @@ class ImportHintsTest {
         imported(filtered(file, recipe)).prints("1 key written\n");
 
         assertThat(keys.values()).isEqualTo(Map.of("7", ITEM));
-        assertThat(Path.of("../docs/IMPORT.md")).content(UTF_8).contains(recipe);
+        assertThat(Path.of("../docs/operate/IMPORT.md")).content(UTF_8).contains(recipe);
     }
 
     @ParameterizedTest

@@ -28,8 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns single requests into one batch, and its results into the answers that they would have got (docs/API.md). So the
- * rest of the client treats both alike. Pure.
+ * Turns single requests into one batch, and its results into the answers that they would have got
+ * (docs/reference/API.md). So the rest of the client treats both alike. Pure.
  */
 final class BatchCodec {
     private static final Map<String, String> FIELDS = Map.ofEntries(

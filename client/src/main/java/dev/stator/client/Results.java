@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Turns the answers of nodes, which docs/API.md lists, into results. Pure. */
+/** Turns the answers of nodes, which docs/reference/API.md lists, into results. Pure. */
 final class Results {
     static final ObjectMapper JSON = mapper();
 

@@ -38,7 +38,7 @@ class ApiIT {
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
-        shell = Page.shellIn(directory);
+        shell = Checkout.shellIn(directory);
         manifest = Files.writeString(directory.resolve("store.yaml"), MANIFEST);
         cluster = Cluster.in(shell, ".stator/cart").withReservedPorts("cart");
         cluster.stator("up", "--detach", "-f", manifest.toString()).orFail();
@@ -47,7 +47,7 @@ class ApiIT {
     @AfterAll
     void stop() throws IOException {
         cluster.close();
-        Page.removeLinksIn(shell.directory());
+        Checkout.removeLinksIn(shell.directory());
     }
 
     @Nested

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Installs the Java client from a clone of this repository, by the command of docs/JAVA-CLIENT.md, and runs the program
- * of that page in a project of its own.
+ * Installs the Java client from a clone of this repository, by the command of docs/develop/JAVA-CLIENT.md, and runs the
+ * program of that page in a project of its own.
  */
 @Tag("long")
 class ClientLibraryIT {
@@ -31,7 +31,7 @@ class ClientLibraryIT {
     void projectOutsideTheRepositoryUsesTheClient() throws IOException {
         Path root = Path.of("..").toRealPath();
         assumeThat(root.resolve(".git")).as("a git repository").exists();
-        String docs = Files.readString(root.resolve("docs/JAVA-CLIENT.md"));
+        String docs = Files.readString(root.resolve("docs/develop/JAVA-CLIENT.md"));
         Path project = Files.createDirectories(directory.resolve("project"));
         Path repository = directory.resolve("repository");
         // New artifacts go to the folder "repository". Libraries come from the user's own Maven repository.

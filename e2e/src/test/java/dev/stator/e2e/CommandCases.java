@@ -214,8 +214,8 @@ abstract class CommandCases {
                 .out();
 
         assertThat(metrics(told)).containsAll(asked);
-        assertThat(rows(Files.readString(Path.of("..", "docs", "METRICS.md")), ROW))
-                .as("the tables of docs/METRICS.md")
+        assertThat(rows(Files.readString(Path.of("../docs/reference/METRICS.md")), ROW))
+                .as("the tables of docs/reference/METRICS.md")
                 .isEqualTo(rows(told, HELP));
     }
 

@@ -8,6 +8,7 @@ import dev.stator.cli.InProcessCommand;
 import dev.stator.client.ListedKey;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Runs the first commands of docs/BACKUP.md with real stores, and compares what survives a backup. */
+/** Runs the first commands of docs/operate/BACKUP.md with real stores, and compares what survives a backup. */
 abstract class DirectoryBackupCases {
     private final Shell shell;
     private final Cluster cart;
@@ -34,7 +35,13 @@ abstract class DirectoryBackupCases {
         String again = shell.directory().resolve("again").toString();
 
         try (Cluster small = BackupIT.newSmallStore(shell)) {
-            shell.bash("set -e\n" + Page.of("BACKUP.md").block("bash"), 180).orFail();
+            shell.bash(
+                            "set -e\n"
+                                    + ManualPage.of("operate/BACKUP.md")
+                                            .section("Back up with the command")
+                                            .block("bash"),
+                            180)
+                    .orFail();
 
             assertThat(before)
                     .hasSize(BackupIT.KEYS)

@@ -12,6 +12,7 @@ import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
 import dev.stator.ring.text.Times;
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the shopping carts of docs/APPLICATIONS.md against one cluster. */
+/** Runs the shopping carts of docs/develop/APPLICATIONS.md against one cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ExampleCases {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -63,11 +64,11 @@ abstract class ExampleCases {
 
     @Test
     void commandsOfThePagePrintWhatThePageShows() throws IOException {
-        Page page = Page.of("APPLICATIONS.md").withOneConsole();
+        ManualPage page = ManualPage.of("develop/APPLICATIONS.md");
 
-        Shell.Result result = shell.bash(page.commands().replace(UP, ""), 180);
+        Shell.Result result = shell.bash(page.consoleCommands().replace(UP, ""), 180);
 
-        assertThat(result.orFail().out()).isEqualTo(page.output());
+        assertThat(result.orFail().out()).isEqualTo(page.consoleOutput());
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import dev.stator.client.WriteResult;
 import dev.stator.e2e.large.Proc;
 import dev.stator.ring.Key;
 import dev.stator.testkit.Eventually;
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ abstract class GatewayCases {
 
     @Test
     void commandsAndProgramOfThePageWork() throws IOException {
-        Page page = Page.of("GATEWAY.md");
+        ManualPage page = ManualPage.of("operate/GATEWAY.md");
         Files.writeString(shell.directory().resolve("Lunch.java"), """
                 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -121,10 +122,10 @@ abstract class GatewayCases {
                 }
                 """.formatted(nginx.withPort(page.block("java"))));
 
-        Shell.Result commands = bash(nginx.withPort(page.commands()));
+        Shell.Result commands = bash(nginx.withPort(page.consoleCommands()));
         Shell.Result program = bash("java -XX:TieredStopAtLevel=1 -cp 'cli/target/lib/*' Lunch.java");
 
-        assertThat(commands.orFail().out()).isEqualToIgnoringNewLines(page.output());
+        assertThat(commands.orFail().out()).isEqualToIgnoringNewLines(page.consoleOutput());
         assertThat(program.orFail().out()).startsWith("Written");
     }
 

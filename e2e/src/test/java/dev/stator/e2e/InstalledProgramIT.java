@@ -69,7 +69,7 @@ class InstalledProgramIT {
             assertThat(files()).isEqualTo(before);
         } finally {
             shell.bash("chmod -R u+w \"$INSTALLED\"", 60).orFail(); // so that the folder can be deleted
-            Page.removeLinksIn(directory);
+            Checkout.removeLinksIn(directory);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.stator.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.testkit.Eventually;
+import dev.stator.testkit.ManualPage;
 import dev.stator.testkit.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The gateway of docs/GATEWAY.md: the files that its commands make, and nginx on a free port. */
+/** The gateway of docs/operate/GATEWAY.md: the files that its commands make, and nginx on a free port. */
 final class Nginx {
     static final Path PROGRAM = Path.of("/usr/sbin/nginx");
     private static final String PORT_OF_THE_PAGE = "9443";
@@ -26,7 +27,11 @@ final class Nginx {
     Nginx(Shell shell) throws IOException {
         this.shell = shell;
         directory = shell.directory().resolve("gateway");
-        shell.bash("set -e\n" + withPort(Page.of("GATEWAY.md").block("bash")) + "mv gateway gateway.new", 60)
+        shell.bash(
+                        "set -e\n"
+                                + withPort(ManualPage.of("operate/GATEWAY.md").block("bash"))
+                                + "mv gateway gateway.new",
+                        60)
                 .orFail();
     }
 

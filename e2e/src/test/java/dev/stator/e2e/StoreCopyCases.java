@@ -2,11 +2,12 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Runs the commands of docs/OPERATIONS.md that copy a store: to a file, to other quorums, and by its disks. */
+/** Runs the commands of the manual that copy a store: to a file, to other quorums, and by its disks. */
 abstract class StoreCopyCases {
     private final Shell shell;
     private final Cluster cart;
@@ -19,7 +20,7 @@ abstract class StoreCopyCases {
     @Test
     void storeMovesToOtherQuorums() throws IOException {
         try (Cluster small = BackupIT.newSmallStore(shell)) {
-            runCommandsBelow("## Other N, R and W");
+            run(ManualPage.of("operate/SCALING.md").section("Other N, R and W").block("bash"));
 
             Map<String, String> moved = Exported.keys(small);
             assertThat(moved).hasSize(BackupIT.KEYS).isEqualTo(Exported.keys(cart));
@@ -30,7 +31,10 @@ abstract class StoreCopyCases {
 
     @Test
     void copiedDisksHoldTheKeysOfThatMoment() throws IOException {
-        runCommandsBelow("## Back up and restore");
+        run(ManualPage.of("operate/RESTORE.md")
+                .section("Volume snapshots")
+                .blocks("bash")
+                .get(1));
         Map<String, String> before = Exported.keys(cart);
         cart.inProcess("delete", "two", "--timeout", "10s").orFail();
         cart.inProcess("put", "user/1", "later", "--timeout", "10s").orFail();
@@ -43,10 +47,7 @@ abstract class StoreCopyCases {
         assertThat(cart.inProcess("get", "user/1", "--timeout", "10s").out()).isEqualTo("1");
     }
 
-    /** Runs the first block of commands below a heading of the manual. */
-    private void runCommandsBelow(String heading) throws IOException {
-        String manual = Page.of("OPERATIONS.md").text();
-        Page section = new Page(manual.substring(manual.indexOf(heading + "\n")));
-        shell.bash("set -e\n" + section.block("bash"), 600).orFail();
+    private void run(String commands) {
+        shell.bash("set -e\n" + commands, 600).orFail();
     }
 }

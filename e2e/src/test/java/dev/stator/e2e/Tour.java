@@ -2,13 +2,13 @@ package dev.stator.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.stator.testkit.ManualPage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Runs the README's tour as it is written, in one shell: every line after {@code $ }, in order. Where a block shows
+ * Runs the README's example and then the tour, in one shell: every line after {@code $ }, in order. Where a block shows
  * output below a command, the command must print exactly that.
  */
 final class Tour {
@@ -23,8 +23,11 @@ final class Tour {
      *
      * @return all that the commands have printed
      */
-    static String assertWorksIn(Shell shell) throws IOException {
-        List<Step> steps = steps(Files.readAllLines(shell.directory().resolve("README.md")));
+    static String assertWorksIn(Shell shell) {
+        List<Step> steps = steps(Stream.of("README.md", "docs/start/TOUR.md")
+                .flatMap(page -> ManualPage.read(shell.directory().resolve(page)).blocks("console").stream())
+                .flatMap(String::lines)
+                .toList());
         assertThat(steps).as("the README has a tour").hasSizeGreaterThan(15);
         StringBuilder script = new StringBuilder("set -u\n");
         for (int i = 0; i < steps.size(); i++) {
@@ -56,15 +59,12 @@ final class Tour {
         return result.out();
     }
 
-    private static List<Step> steps(List<String> readme) {
+    private static List<Step> steps(List<String> console) {
         List<Step> steps = new ArrayList<>();
-        boolean isInside = false;
-        for (String line : readme) {
-            if (line.startsWith("```")) {
-                isInside = line.equals("```console");
-            } else if (isInside && line.startsWith("$ ")) {
+        for (String line : console) {
+            if (line.startsWith("$ ")) {
                 steps.add(new Step(line.substring(2), new ArrayList<>()));
-            } else if (isInside) {
+            } else {
                 steps.get(steps.size() - 1).output().add(line);
             }
         }

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Objects whose fields expire and are renewed as docs/API.md says, by a clock that the test sets. */
+/** Objects whose fields expire and are renewed as docs/reference/API.md says, by a clock that the test sets. */
 final class MemoryObjects implements SessionObjects {
     private static final int FIELDS_MAX = 1_000;
 

@@ -8,23 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that what comments, messages and pages cite exists: sections and rules of docs/PROTOCOL.md, rows of
- * docs/FAILURES.md, headings of all pages, and classes.
- */
+/** Checks that what comments, messages and pages cite exists: rules, failure modes, pages, headings and classes. */
 class CitationsTest {
-    private static final Path REPOSITORY = Path.of("..");
+    private static final Path REPOSITORY = ManualPage.REPOSITORY;
 
     private static final Pattern SECTION = Pattern.compile("(?m)^## §(\\d+) ");
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d+)\\. ");
@@ -37,26 +31,29 @@ class CitationsTest {
 
     private static final Pattern OTHER_SECTION =
             Pattern.compile("\\b(?:API|ARCHITECTURE|CONSISTENCY|OPERATIONS|TESTING)(?:\\.md,?)? §\\d+");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern FORMER_ANCHOR = Pattern.compile("<a id=\"([a-z-]+)\"></a>(?=\\s+(?:#|<a id=))");
-    private static final Pattern QUOTED_HEADING = Pattern.compile("docs/([A-Z-]+\\.md), \\\\?\"([^\"\\\\]+)\\\\?\"");
-    private static final Pattern LINK = Pattern.compile("(?:\\(|docs/)([A-Z-]*(?:\\.md)?)#([a-z0-9-]+)");
+    private static final Pattern CITED_PAGE = Pattern.compile("(?:\\\\\"(?<before>[^\"]+)\\\\\" in )?"
+            + "(?<page>docs/[\\w/-]+\\.md)(?:, \\\\?\"(?<after>[A-Z][^\"\\\\]+)\\\\?\")?");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\n]*");
     private static final Pattern CLASS = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern CITED_CLASS =
             Pattern.compile("(?:\\{@code |`(?:[a-z]+\\.)*)([A-Z][a-z]+(?:[A-Z][a-z]+|IT)+)[}`]");
 
     private static final Pattern CITED_PLACE = Pattern.compile("`((?:[a-z0-9]+\\.)*)([A-Z][a-z]\\w*)[.#]?(\\w*)`");
-    private static final List<String> PAGES_ABOUT_CODE =
-            List.of("ARCHITECTURE.md", "FAILURES.md", "PROTOCOL.md", "TESTING.md", "BENCHMARKS.md");
+    private static final List<String> PAGES_ABOUT_CODE = List.of(
+            "internals/ARCHITECTURE.md",
+            "internals/STORAGE.md",
+            "internals/FAILURES.md",
+            "internals/PROTOCOL.md",
+            "internals/TESTING.md",
+            "reference/BENCHMARKS.md");
 
     @Test
     void citedPartsOfTheDocumentationExist() throws IOException {
         Set<String> known = new TreeSet<>();
-        String protocol = Files.readString(REPOSITORY.resolve("docs/PROTOCOL.md"));
+        String protocol = Files.readString(REPOSITORY.resolve("docs/internals/PROTOCOL.md"));
         SECTION.matcher(protocol).results().forEach(part -> known.add("PROTOCOL §" + part.group(1)));
         RULE.matcher(protocol).results().forEach(part -> known.add("PROTOCOL rule " + part.group(1)));
-        String failures = Files.readString(REPOSITORY.resolve("docs/FAILURES.md"));
+        String failures = Files.readString(REPOSITORY.resolve("docs/internals/FAILURES.md"));
         ROW.matcher(failures).results().forEach(row -> List.of(row.group(1).split(", ", -1))
                 .forEach(number -> known.add("FAILURES " + number)));
 
@@ -79,70 +76,25 @@ class CitationsTest {
     }
 
     @Test
-    void citedHeadingsExist() throws IOException {
-        Map<String, Set<String>> headings = new TreeMap<>();
-        for (Path page : pages()) {
-            headings.put(
-                    page.getFileName().toString(),
-                    HEADING.matcher(Files.readString(page))
-                            .results()
-                            .map(heading -> heading.group(1))
-                            .collect(Collectors.toSet()));
-        }
-
+    void citedPagesAndTheirHeadingsExist() throws IOException {
         Set<String> unknown = new TreeSet<>();
         for (Path source : sources()) {
             String text = Files.readString(source);
             OTHER_SECTION.matcher(text).results().forEach(found -> unknown.add(found.group() + " in " + source));
-            QUOTED_HEADING
-                    .matcher(text)
-                    .results()
-                    .filter(found ->
-                            !headings.getOrDefault(found.group(1), Set.of()).contains(found.group(2)))
-                    .forEach(found -> unknown.add(found.group() + " in " + source));
-        }
-        List<Path> linking = new ArrayList<>(pages());
-        linking.add(REPOSITORY.resolve("charts/stator/monitoring/rules.yaml"));
-        for (Path page : linking) {
-            LINK.matcher(Files.readString(page))
-                    .results()
-                    .filter(link -> {
-                        String to = link.group(1).isEmpty() ? page.getFileName().toString() : link.group(1);
-                        return headings.getOrDefault(to, Set.of()).stream()
-                                .noneMatch(heading -> anchor(heading).equals(link.group(2)));
-                    })
-                    .forEach(link -> unknown.add(link.group() + " in " + page));
+            Matcher cited = CITED_PAGE.matcher(text);
+            while (cited.find()) {
+                Path page = REPOSITORY.resolve(cited.group("page"));
+                String heading = Objects.requireNonNullElse(cited.group("before"), "")
+                        + Objects.requireNonNullElse(cited.group("after"), "");
+                if (!Files.exists(page)
+                        || !(heading.isEmpty()
+                                || ManualPage.read(page).headings().contains(heading))) {
+                    unknown.add(cited.group() + " in " + source);
+                }
+            }
         }
 
         assertThat(unknown).isEmpty();
-    }
-
-    /** Alerts that a released chart has installed link to the current manual. */
-    @Test
-    void anchorsOfReleasedAlertsStay() throws IOException {
-        String page = Files.readString(REPOSITORY.resolve("docs/OPERATIONS.md"));
-
-        Stream<String> anchors = Stream.concat(
-                HEADING.matcher(page).results().map(heading -> anchor(heading.group(1))),
-                FORMER_ANCHOR.matcher(page).results().map(former -> former.group(1)));
-
-        assertThat(anchors)
-                .contains(
-                        "a-full-disk",
-                        "a-link-that-is-behind",
-                        "a-node-in-doubt",
-                        "a-node-quarantined-after-a-disk-rollback",
-                        "certificates",
-                        "differing-copies-and-deleted-keys",
-                        "too-few-nodes-answer",
-                        "writes-kept-for-other-nodes");
-    }
-
-    /** Returns the anchor that GitHub and others give a heading. */
-    private static String anchor(String heading) {
-        return heading.toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{Alnum} -]", "")
-                .replace(' ', '-');
     }
 
     @Test
@@ -191,14 +143,6 @@ class CitationsTest {
         }
 
         assertThat(unknown).isEmpty();
-    }
-
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.list(REPOSITORY.resolve("docs"))) {
-            return Stream.concat(files, Stream.of(REPOSITORY.resolve("README.md")))
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .toList();
-        }
     }
 
     private static List<Path> sources() throws IOException {

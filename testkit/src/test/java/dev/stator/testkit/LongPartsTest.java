@@ -67,7 +67,7 @@ class LongPartsTest {
 
         assertThat(names).doesNotHaveDuplicates();
         assertThat(ROOT.resolve(".github/workflows/ci.yaml")).content().contains("part: " + names);
-        assertThat(Files.readString(ROOT.resolve("docs/TESTING.md")))
+        assertThat(Files.readString(ROOT.resolve("docs/internals/TESTING.md")))
                 .contains(names.stream().map(name -> "| `" + name + "` |").toList());
     }
 

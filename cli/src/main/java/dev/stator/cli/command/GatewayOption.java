@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The credentials for a gateway in front of a store (docs/GATEWAY.md). Every user of a machine can read command lines,
- * so secrets come from files or from the environment, and no message repeats them.
+ * The credentials for a gateway in front of a store (docs/operate/GATEWAY.md). Every user of a machine can read command
+ * lines, so secrets come from files or from the environment, and no message repeats them.
  */
 final class GatewayOption {
     private static final String TOKEN_VARIABLE = "STATOR_TOKEN";

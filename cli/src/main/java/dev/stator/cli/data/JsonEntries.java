@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns the JSON objects of one file into keys (docs/IMPORT.md, "JSON"). The fields of an object tell which program has
- * written it, and so which of them are in base64. Each field is heeded or named in a warning.
+ * Turns the JSON objects of one file into keys (docs/operate/IMPORT.md, "JSON"). The fields of an object tell which
+ * program has written it, and so which of them are in base64. Each field is heeded or named in a warning.
  */
 final class JsonEntries {
     private static final String DYNAMO_DB = "it has items of DynamoDB, which do not say which attribute is the key;"

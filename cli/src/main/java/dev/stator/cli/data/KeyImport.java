@@ -41,7 +41,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * <p>A write id is a hash of context and version. So a put that is repeated, in this run or in the next one after an
  * interruption, is the same write; after a delete it is a new one. Nodes raise their limits only for this exact form of
- * ID (docs/IMPORT.md).
+ * ID (docs/operate/IMPORT.md).
  */
 final class KeyImport {
     private static final Duration TTL_MAX = Duration.ofDays(3_650);

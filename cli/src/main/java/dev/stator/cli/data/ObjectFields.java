@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param expires by the name of the field, sorted; other fields never expire
  */
 record ObjectFields(Map<String, Instant> expires) {
-    /** The type of a patch that writes a whole object (docs/API.md). */
+    /** The type of a patch that writes a whole object (docs/reference/API.md). */
     static final String PATCH_TYPE = "application/vnd.stator.fields+json";
 
     private static final JsonFactory JSON = JsonFactory.builder()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Divides an object that merges have made too large for one request (docs/API.md, "Limits"). A store joins concurrent
+ * Divides an object that merges have made too large for one request (docs/start/LIMITS.md). A store joins concurrent
  * whole objects, also within a field, so parts that are written with one context give the object again. Pure.
  */
 final class ObjectParts {

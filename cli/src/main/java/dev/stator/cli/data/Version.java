@@ -26,7 +26,7 @@ record Version(
 
     private static final String JSON = "application/json";
 
-    /** Nodes know this parameter too: docs/IMPORT.md. */
+    /** Nodes know this parameter too: docs/operate/IMPORT.md. */
     static final String INCOMPLETE = ";stator-import=incomplete";
 
     /** A longer content type may have no room for the parameter. */

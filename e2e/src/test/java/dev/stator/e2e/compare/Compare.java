@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         usageHelpWidth = 110,
         showDefaultValues = true,
-        description = "Compares systems of three local nodes with three replicas and quorums. See docs/BENCHMARKS.md.",
+        description = "Compares systems of three local nodes with quorums. See docs/reference/BENCHMARKS.md.",
         footer = {
             "",
             "A system is NAME[:KEY=VALUE,...]. It is Cassandra if its name begins with 'cassandra', else Stator.",

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * Follows docs/BACKUP-KUBERNETES.md: backs up a store under writes, loses its namespace, and restores it. The long
+ * Follows docs/operate/BACKUP.md: backs up a store under writes, loses its namespace, and restores it. The long
  * drill adds a quota, a sidecar, wrong credentials and a damaged part, and gives the running nodes other rebalance
  * settings.
  */
@@ -29,7 +29,8 @@ class BackupDrillIT {
     private static final String CONTAINERS = "/spec/jobTemplate/spec/template/spec/containers";
 
     /** A schedule with a rare date, so that only the test begins backups. */
-    private static final String BACKUP = Readme.ofBackups(SET_UP).get(1).replace("0 3 * * *", "0 3 29 2 *");
+    private static final String BACKUP =
+            Manual.BACKUP.section(SET_UP).block("yaml").replace("0 3 * * *", "0 3 29 2 *");
 
     /** A container that runs until its pod is deleted, as the proxy of a mesh does. */
     private static final String SIDECAR = """
@@ -40,7 +41,7 @@ class BackupDrillIT {
 
     private static final String ORIGINAL = manifest(3, 3, 32, BACKUP);
     private static final String OTHER_SHAPE =
-            manifest(2, 1, 16, Readme.ofBackups(RESTORE).get(0) + BACKUP);
+            manifest(2, 1, 16, Manual.RESTORE.section(RESTORE).block("yaml") + BACKUP);
 
     @AfterEach
     void removeNamespaces(Installation installed) {
@@ -59,7 +60,7 @@ class BackupDrillIT {
 
         Load load = Load.paced(original.client(), "drill");
         Load.Result acknowledged = load.awaitMore();
-        follow(before, Readme.ofBackups("Back up now").get(0));
+        follow(before, Manual.BACKUP.section("Back up now").block("bash"));
         load.stop();
         original.awaitCondition("BackedUp", "status", "True");
         installed.deleteNamespaces("before");
@@ -67,7 +68,7 @@ class BackupDrillIT {
         Kubectl after = installed.openNamespace("after");
         bucket.writeSecret(after, Bucket.SECRET_KEY);
         KubernetesStore restored = KubernetesStore.applied(after, OTHER_SHAPE, installed.clientImage());
-        assertThat(follow(after, Readme.ofBackups(RESTORE).get(1))).contains("Succeeded");
+        assertThat(follow(after, Manual.RESTORE.section(RESTORE).block("bash"))).contains("Succeeded");
         restored.awaitReady();
         load.assertReadable(acknowledged, restored.client());
     }
@@ -82,7 +83,7 @@ class BackupDrillIT {
         original.awaitReady();
         original.client().putAll(orders());
         Map<String, KubernetesStore.Start> starts = original.starts();
-        follow(lost, Readme.recipe("Background work"));
+        follow(lost, Manual.SCALING.section("Background work").block("bash"));
         lost.run("create", "quota", "processors", "--hard=limits.cpu=20");
         lost.run("patch", "kvs/cart", "--type=merge", "-p", SIDECAR.formatted(installed.clientImage()));
         await(lost, "cronjob/cart-backup", CONTAINERS + "/1/name", "proxy");
@@ -92,7 +93,7 @@ class BackupDrillIT {
         bucket.writeSecret(lost, Bucket.SECRET_KEY);
         Load load = Load.paced(original.client(), "drill");
         Load.Result acknowledged = load.awaitMore();
-        follow(lost, Readme.ofBackups("Back up now").get(0));
+        follow(lost, Manual.BACKUP.section("Back up now").block("bash"));
         load.stop();
         String name = await(lost, "/status/backup/lastSuccess/name", unfinished);
         original.awaitCondition("BackedUp", "status", "True");
@@ -100,7 +101,8 @@ class BackupDrillIT {
         original.patch("{backup: {template: null}}");
         Eventually.inKubernetes("the CronJob without a sidecar")
                 .until(() -> lost.json("cronjob/cart-backup").at(CONTAINERS).size() == 1);
-        assertThat(follow(lost, String.join("", Readme.ofBackups(COMMAND)))).contains(name, "checksums");
+        assertThat(follow(lost, String.join("", Manual.BACKUP.section(COMMAND).blocks("bash"))))
+                .contains(name, "checksums");
         Eventually.byKubectl("the rebalance settings")
                 .until(() -> lost.run("logs", "cart-std-0").contains("maxConcurrentTransfers=8 targetP99Millis=500"));
         assertThat(original.starts()).containsAllEntriesOf(starts);
@@ -149,9 +151,10 @@ class BackupDrillIT {
 
         follow(
                 kubectl,
-                Readme.ofBackups(COMMAND).get(0)
-                        + Readme.ofBackups("Restore a prefix into a running store")
-                                .get(0));
+                Manual.BACKUP.section(COMMAND).block("bash")
+                        + Manual.RESTORE
+                                .section("Restore a prefix into a running store")
+                                .block("bash"));
 
         assertThat(client.get("orders/1")).isEqualTo("tea");
     }
@@ -170,7 +173,8 @@ class BackupDrillIT {
         bucket.repair(folder, part);
         kubectl.run("delete", "job/cart-restore");
 
-        assertThat(follow(kubectl, Readme.ofBackups(RESTORE).get(1))).contains("Succeeded");
+        assertThat(follow(kubectl, Manual.RESTORE.section(RESTORE).block("bash")))
+                .contains("Succeeded");
     }
 
     private static String manifest(int nodes, int factor, int partitions, String fields) {

@@ -69,7 +69,7 @@ final class Bucket {
 
     /** Creates the Secret of the manual in a store's namespace. */
     void writeSecret(Kubectl store, String secretKey) {
-        String create = Readme.ofBackups("Set up backups").get(0).strip();
+        String create = Manual.BACKUP.section("Set up backups").block("bash").strip();
         store.script(variables(secretKey) + create + " --from-literal=AWS_EC2_METADATA_DISABLED=true"
                 + " --from-literal=JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
     }

@@ -53,7 +53,7 @@ class DisruptionIT {
         cart.kubectl().run("rollout", "restart", "statefulset/cart-std");
         first.keySet().forEach(pod -> cart.awaitReplacement(pod, first));
         Map<String, KubernetesStore.Start> second = cart.starts();
-        cart.kubectl().script(Readme.recipe("Restart and upgrade"));
+        cart.kubectl().script(Manual.PODS.section("Rolling restarts").block("bash"));
 
         assertThat(cart.starts().values()).doesNotContainAnyElementsOf(second.values());
         assertThat(first.keySet()).allMatch(cart::isReady);

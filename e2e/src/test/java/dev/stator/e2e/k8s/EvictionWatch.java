@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Checks that no eviction takes a second owner from a partition, by the events of the pods in their order. It shares no
  * code with the operator's decision. An evicted pod and a removed disk are absent at once. A sudden fault counts after
- * the time by which the budget may lag (docs/DRAINS.md). From then on, the budget must exempt no other owner.
+ * the time by which the budget may lag (docs/operate/DRAINS.md). From then on, the budget must exempt no other owner.
  *
  * <p>The checks have their own thread, so that they do not delay the times of later events. It reads the ring and the
  * budget with pauses of a second, and judges an eviction by the last ring that it began to read before.

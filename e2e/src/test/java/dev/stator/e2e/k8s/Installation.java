@@ -193,7 +193,7 @@ final class Installation implements AutoCloseable {
     /** Returns the README's store when it is Ready. Each test leaves it with its original manifest. */
     KubernetesStore cart() {
         if (cart == null) {
-            cart = KubernetesStore.applied(shop, Readme.manifest(), clientImage);
+            cart = KubernetesStore.applied(shop, Manual.manifest(), clientImage);
         }
         cart.awaitReady();
         return cart;

@@ -27,7 +27,7 @@ final class JavaLoad {
         String host = kubectl.run("get", "nodes", "-o", "name").contains("node/" + K3sMachines.CONTROL_PLANE + "\n")
                 ? "  nodeName: " + K3sMachines.CONTROL_PLANE + "\n" // which no test drains
                 : "";
-        kubectl.apply(Readme.clientManifest(image)
+        kubectl.apply(Manual.clientManifest(image)
                 .replace("{name: client}", "{name: java}")
                 .replace("spec:\n", "spec:\n" + host));
         new Shell(Path.of(".")).run(List.of("sh", "-c", PACK), 60).orFail();

@@ -51,7 +51,7 @@ final class KubernetesStore {
 
     /** Applies the manifest and that of a client pod, and waits for neither. */
     static KubernetesStore applied(Kubectl kubectl, String manifest, String clientImage) {
-        kubectl.apply(manifest + "\n---\n" + Readme.clientManifest(clientImage));
+        kubectl.apply(manifest + "\n---\n" + Manual.clientManifest(clientImage));
         return new KubernetesStore(kubectl, manifest, new ClientPod(kubectl));
     }
 

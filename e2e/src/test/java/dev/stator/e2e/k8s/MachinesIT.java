@@ -47,7 +47,7 @@ class MachinesIT {
 
     @Test
     void allMachinesAreReplacedWithTheirDisksAndNoRequestFails() {
-        startStore(Readme.manifest(), 200);
+        startStore(Manual.manifest(), 200);
         machines.add("a2", "b2", "c2");
 
         for (String old : MACHINES) {
@@ -71,7 +71,7 @@ class MachinesIT {
     @Test
     @SuppressWarnings("try")
     void podThatIsCutOffLeavesTheServiceAndHoldsUpDrainsOfOtherMachines() {
-        startStore(Readme.manifest(), 1);
+        startStore(Manual.manifest(), 1);
         String pod = podsOn("a1").get(0);
         cart.awaitCondition("FullyReplicated", "status", "True");
 
@@ -103,7 +103,7 @@ class MachinesIT {
 
     @Test
     void deadMachineOfTheOperatorIsReplacedWithoutAPersonAndItsZoneIsUsedAgain() {
-        startStore(Readme.manifest(), 20);
+        startStore(Manual.manifest(), 20);
         String dead = machineOfOperator();
         String pod = podsOn(dead).get(0);
 
@@ -133,7 +133,7 @@ class MachinesIT {
 
     @Test
     void machineWithTwoPodsAndTheOperatorIsDrainedAndThenANewPoolTakesOverTheData() {
-        startStore(Readme.manifest().replace("replicas: 3", "replicas: 6, " + KubernetesStore.SMALL_PODS), 20);
+        startStore(Manual.manifest().replace("replicas: 3", "replicas: 6, " + KubernetesStore.SMALL_PODS), 20);
         String drained = machineOfOperator();
         assertThat(podsOn(drained)).hasSize(2);
 
@@ -147,11 +147,11 @@ class MachinesIT {
         assertThat(measured("another operator has reported", begun)).isLessThan(Duration.ofMinutes(2));
         assertThat(others).noneMatch(cart::mayEvict);
         kubectl.run("uncordon", drained);
-        kubectl.script(Readme.ofDrains("Wait for the store"));
+        kubectl.script(Manual.DRAINS.section("Wait for the store").block("bash"));
 
         machines.add("a2", "b2", "c2");
         kubectl.run("label", "nodes", "a2", "b2", "c2", "generation=2");
-        kubectl.script(Readme.ofDrains("Move to a new pool"));
+        kubectl.script(Manual.DRAINS.section("Move to a new pool").block("bash"));
         assertThat(cart.pods()).containsExactly("cart-gen2-0", "cart-gen2-1", "cart-gen2-2");
         for (String old : MACHINES) {
             machines.drain(old);
@@ -163,7 +163,7 @@ class MachinesIT {
     }
 
     private void startStore(String manifest, int megabytes) {
-        kubectl.apply(Readme.clientManifest(installed.clientImage())
+        kubectl.apply(Manual.clientManifest(installed.clientImage())
                 .replace("spec:\n", "spec:\n  nodeName: " + K3sMachines.CONTROL_PLANE + "\n"));
         cart = KubernetesStore.withoutClient(kubectl, manifest);
         cart.awaitReady();

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * The on-call drill (docs/TESTING.md): a real Prometheus watches a store under load, and the commands of the runbook
- * end each incident. It has a cluster of its own, since it cordons the host and stops the operator.
+ * The on-call drill (docs/internals/TESTING.md): a real Prometheus watches a store under load, and the commands of the
+ * runbook end each incident. It has a cluster of its own, since it cordons the host and stops the operator.
  */
 @Tag("long")
 @Tag("alone")
@@ -116,7 +116,7 @@ class OnCallIT {
     @Test
     @Order(1) // the store is new only once
     void routineCausesNoAlertAndNoWarning() {
-        kubectl.script(Readme.recipe("Restart and upgrade"));
+        kubectl.script(Manual.PODS.section("Rolling restarts").block("bash"));
         cart.awaitReady();
         cart.editPool("replicas", "4");
         cart.awaitReady();
@@ -405,8 +405,9 @@ class OnCallIT {
         installed.machine().load(Images.command());
         Bucket.start(installed, "bucket").writeSecret(kubectl, "wrong");
         kubectl.apply(MANIFEST
-                + Readme.ofBackups("Set up backups")
-                        .get(1)
+                + Manual.BACKUP
+                        .section("Set up backups")
+                        .block("yaml")
                         .replace("0 3 * * *", "0 3 29 2 *")
                         .indent(2));
         kubectl.awaitObject("cronjob/cart-backup");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Follows docs/PLATFORM.md in a cluster whose operator and stores are under the {@link CompanyPolicies}. */
+/** Follows docs/operate/PLATFORM.md in a cluster whose operator and stores are under the {@link CompanyPolicies}. */
 @Tag("long")
 @OnKubernetes
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,7 +43,9 @@ class PlatformIT {
         installed = Installation.withoutOperator(K3sMachine.start());
         company = CompanyPolicies.start(installed, "stator-operator:" + Installation.FIRST_VERSION, directory);
         company.openNamespace(Installation.OPERATOR_NAMESPACE)
-                .apply(Readme.ofPlatform("Namespaces that deny all connections").get(0));
+                .apply(Manual.PLATFORM
+                        .section("Namespaces that deny all connections")
+                        .block("yaml"));
         helm = new RealHelm(installed.machine(), directory);
         helm.installAsDependency("{enabled: true, commonLabels: {team: platform}}");
         installed.operator().script("""
@@ -93,7 +95,7 @@ class PlatformIT {
         leavingPoolKeepsItsPods(store);
 
         Load.Result backedUp = load.awaitMore();
-        eu.script(Readme.ofBackups("Back up now").get(0));
+        eu.script(Manual.BACKUP.section("Back up now").block("bash"));
         Kubectl rescue = company.openNamespace("rescue");
         bucket.writeSecret(rescue, Bucket.SECRET_KEY);
         KubernetesStore restored = KubernetesStore.ready(
@@ -162,7 +164,7 @@ class PlatformIT {
         KubernetesStore store = KubernetesStore.withoutClient(kubectl, ONE_NODE);
         store.awaitReady();
         Map<String, KubernetesStore.Start> starts = store.starts();
-        kubectl.script(Readme.ofPlatform("Check pods before a restart").get(0));
+        kubectl.script(Manual.PLATFORM.section("Check pods before a restart").block("bash"));
 
         store.editPool("template/patch", "{\"spec\": {\"hostPID\": true}}");
         store.awaitMessage("Degraded", "RefusedByKubernetes", "violates PodSecurity");
@@ -199,7 +201,8 @@ class PlatformIT {
 
     @Test
     void kustomizeChangesAllThreeImages(@TempDir Path directory) throws IOException {
-        List<String> files = Readme.ofPlatform("Change the images with kustomize");
+        List<String> files =
+                Manual.PLATFORM.section("Change the images with kustomize").blocks("yaml");
         Files.copy(Path.of("..", "operator", "target", "install.yaml"), directory.resolve("install.yaml"));
         Files.writeString(directory.resolve("kustomization.yaml"), files.get(0));
         Files.writeString(directory.resolve("images.yaml"), files.get(1));

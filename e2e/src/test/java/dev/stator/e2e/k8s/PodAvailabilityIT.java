@@ -19,7 +19,7 @@ class PodAvailabilityIT {
     void storeIsReadyWithinAMinuteAndDeletingEachPodInTurnFailsNoRequest(Installation installed) {
         Kubectl kubectl = installed.openNamespace("available");
         long begun = System.nanoTime();
-        KubernetesStore cart = KubernetesStore.ready(kubectl, Readme.manifest(), installed.clientImage());
+        KubernetesStore cart = KubernetesStore.ready(kubectl, Manual.manifest(), installed.clientImage());
         Duration readyAfter = Duration.ofNanos(System.nanoTime() - begun);
         System.out.println("measured: Ready " + readyAfter.toSeconds() + " s after kubectl apply");
         Map<String, KubernetesStore.Start> before = cart.starts();
@@ -49,7 +49,7 @@ class PodAvailabilityIT {
     @Tag("long")
     void growingToFourPodsAndShrinkingFailsNoRequest(Installation installed) {
         Kubectl kubectl = installed.openNamespace("scaled");
-        KubernetesStore cart = KubernetesStore.ready(kubectl, Readme.manifest(), installed.clientImage());
+        KubernetesStore cart = KubernetesStore.ready(kubectl, Manual.manifest(), installed.clientImage());
         cart.client().put("first", "tea");
         Load load = Load.unpaced(cart.client(), "scaled");
 

@@ -1,20 +1,13 @@
 package dev.stator.e2e.k8s;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.stator.testkit.ManualPage;
 
-/** The production manifest of docs/SIZING.md. */
+/** The production manifest of docs/operate/SIZING.md. */
 final class Production {
     private Production() {}
 
     static String manifest() {
-        try {
-            return Files.readString(Path.of("..", "docs", "examples", "production.yaml"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ManualPage.of("examples/production.yaml").text();
     }
 
     /** Lets the pods fit a host without zones, and meet the {@link CompanyPolicies}. Only a test begins a backup. */
@@ -26,6 +19,9 @@ final class Production {
                         .replace("    template:\n", "    template:\n      " + KubernetesStore.QUICK_START + "\n")
                         .replace("DoNotSchedule", "ScheduleAnyway")
                         .replace("0 3 * * *", "0 3 29 2 *")
-                + Readme.ofPlatform("Labels and annotations").get(0).replace("spec:\n", "");
+                + Manual.PLATFORM
+                        .section("Labels and annotations")
+                        .block("yaml")
+                        .replace("spec:\n", "");
     }
 }

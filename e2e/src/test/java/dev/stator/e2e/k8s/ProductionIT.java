@@ -48,7 +48,7 @@ class ProductionIT {
 
     private static void portsAreOpenAsTheManualSays(Installation installed, Kubectl kubectl) {
         Kubectl stranger = installed.openNamespace("stranger");
-        stranger.apply(Readme.clientManifest(installed.clientImage()).replace("cart-ca}", "cart-ca, optional: true}"));
+        stranger.apply(Manual.clientManifest(installed.clientImage()).replace("cart-ca}", "cart-ca, optional: true}"));
         stranger.run("wait", "pod/client", "--for=condition=Ready", Kubectl.TIMEOUT);
         String node = kubectl.json("pod/cart-std-0").at("/status/podIP").asText();
         String webhook = new Kubectl(installed.machine(), "company")

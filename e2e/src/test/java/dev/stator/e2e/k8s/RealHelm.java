@@ -26,13 +26,15 @@ final class RealHelm {
                         shell.set(variable, directory.resolve("home").toString()));
     }
 
-    /** Installs the operator as docs/PLATFORM.md says, and waits for it. */
+    /** Installs the operator as docs/operate/PLATFORM.md says, and waits for it. */
     void installAsDependency(String values) throws IOException {
         Path parent = Files.createDirectories(directory.resolve("platform"));
         Files.writeString(
                 parent.resolve("Chart.yaml"),
                 CHART.formatted("platform")
-                        + Readme.ofPlatform("Install the chart as a dependency").get(0));
+                        + Manual.PLATFORM
+                                .section("Install the chart as a dependency")
+                                .block("yaml"));
         Files.writeString(parent.resolve("values.yaml"), "stator: " + values);
         run("cp -r " + Path.of("..", "charts", "stator").toAbsolutePath() + " stator && helm dependency build platform")
                 .orFail();

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/REGIONS.md with two stores in two namespaces: links them, restores one, and removes the link. */
+/**
+ * Follows docs/operate/REGIONS.md with two stores in two namespaces: links them, restores one, and removes the link.
+ */
 @Tag("long")
 @OnKubernetes
 class RegionsIT {

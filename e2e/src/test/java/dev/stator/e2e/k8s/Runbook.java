@@ -2,9 +2,7 @@ package dev.stator.e2e.k8s;
 
 import dev.stator.testkit.Eventually;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The commands of one section of the runbook, docs/OPERATIONS.md. Those of an alert begin with its check. */
 record Runbook(List<String> scripts) {
@@ -13,18 +11,8 @@ record Runbook(List<String> scripts) {
 
     /** @param link the page and the anchor, as an alert has them, or the anchor alone */
     static Runbook at(String link) {
-        String anchor = link.substring(link.indexOf('#') + 1);
-        for (String section : Readme.manual().split("\n### ", -1)) {
-            String heading = section.lines().findFirst().orElse("");
-            if (heading.toLowerCase(Locale.ROOT).replace(' ', '-').equals(anchor)) {
-                return new Runbook(Pattern.compile("(?s)```bash\n(.*?)```")
-                        .matcher(section)
-                        .results()
-                        .map(block -> block.group(1))
-                        .toList());
-            }
-        }
-        throw new AssertionError("the runbook has no section " + anchor);
+        return new Runbook(
+                Manual.RUNBOOK.section(link.substring(link.indexOf('#') + 1)).blocks("bash"));
     }
 
     /** Repeats the script until its check allows the replacement, since the budget follows a change within seconds. */

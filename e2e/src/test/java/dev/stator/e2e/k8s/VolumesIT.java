@@ -28,7 +28,7 @@ class VolumesIT {
         Eventually.inKubernetes("the end of all pods").until(() -> cart.pods().isEmpty());
         assertThat(volumes(kubectl)).as("volumes of the old store").hasSize(3).isEqualTo(volumes);
 
-        kubectl.apply(Readme.manifest().replaceFirst("spec:\n", "spec:\n  partitions: 64\n"));
+        kubectl.apply(Manual.manifest().replaceFirst("spec:\n", "spec:\n  partitions: 64\n"));
         JsonNode ready =
                 KubernetesStore.condition(cart.awaitCondition("Ready", "reason", "RetainedVolumesMismatch"), "Ready");
         assertThat(ready.path("status").asText()).isEqualTo("False");
@@ -61,7 +61,9 @@ class VolumesIT {
         List<String> disks = cart.awaitReady().findValuesAsText("storeId");
         installed.shop().run("delete", "pvc", "data-cart-std-0", "--wait=false");
 
-        installed.shop().script(Readme.recipe("A volume that is being deleted"));
+        installed
+                .shop()
+                .script(Manual.RUNBOOK.section("A volume that is being deleted").block("bash"));
         JsonNode after = cart.awaitReady();
 
         assertThat(cart.starts()).containsAllEntriesOf(others);

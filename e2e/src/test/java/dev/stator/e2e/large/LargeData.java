@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         usageHelpWidth = 100,
         showDefaultValues = true,
-        description = "Measures jobs on a large local store of three nodes at 3/2/2. See docs/BENCHMARKS.md.",
+        description = "Measures jobs on a large local store of three nodes at 3/2/2. See docs/reference/BENCHMARKS.md.",
         footer = {
             "",
             "STATOR_NODE_JAVA_OPTS and the other variables of 'stator up' reach the nodes.",

@@ -4,7 +4,7 @@ import dev.stator.client.StatorClient;
 import java.io.IOException;
 import java.util.Map;
 
-/** Measures what docs/SIZING.md computes with: the disk of a key, and the cost of a request. */
+/** Measures what docs/operate/SIZING.md computes with: the disk of a key, and the cost of a request. */
 final class SizingJob {
     private SizingJob() {}
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The model of a place with backups: see docs/BACKUP.md. */
+/** The model of a place with backups: see docs/operate/BACKUP.md. */
 final class Backups {
     private static final int LOST_KEYS_MIN = 10;
 

@@ -1,6 +1,8 @@
 package dev.stator.e2e.model;
 
-/** The limits of docs/API.md. The store under test has small ones where it can, so that few steps reach them. */
+/**
+ * The limits of docs/reference/API.md. The store under test has small ones where it can, so that few steps reach them.
+ */
 final class Limits {
     static final int SIBLINGS = 3;
     static final int VALUE_BYTES = 12_000;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The model of an export or a backup, and of what an import or a restore does with it: see docs/IMPORT.md. */
+/** The model of an export or a backup, and of what an import or a restore does with it: see docs/operate/IMPORT.md. */
 record Snapshot(Map<String, Entry> entries) {
     /** What an import does with a key, in the words of its report. */
     enum Result {

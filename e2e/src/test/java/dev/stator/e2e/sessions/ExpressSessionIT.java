@@ -103,7 +103,7 @@ class ExpressSessionIT {
         raceWithStator(1_000);
     }
 
-    /** Prints the figures for docs/SESSIONS.md. The server is not killed, since it has the only copy. */
+    /** Prints the figures for docs/reference/BENCHMARKS.md. The server is not killed, since it has the only copy. */
     @Test
     @Tag("long")
     void sameRaceRunsWithConnectRedisOnValkey() throws IOException, InterruptedException, ExecutionException {

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Measures requests with a session, for docs/SESSIONS.md. One client sends the requests of 100 users one after the
- * other, to an instance on Stator and one on Valkey in turn, so that both meet the same noise.
+ * Measures requests with a session, for docs/reference/BENCHMARKS.md. One client sends the requests of 100 users one
+ * after the other, to an instance on Stator and one on Valkey in turn, so that both meet the same noise.
  */
 final class RequestTimes {
     private static final int USERS = 100;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A store of three processes with strict quorums, as docs/SESSIONS.md recommends. It stops with the test. */
+/** A store of three processes with strict quorums, as docs/develop/SESSIONS.md recommends. It stops with the test. */
 record SessionStore(Cluster cluster) implements AutoCloseable {
     private static final int CALM_MILLIS = 2_000;
     private static final String MANIFEST = """

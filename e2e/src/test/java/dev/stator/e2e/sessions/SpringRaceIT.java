@@ -14,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measures the rows of Spring in the table of docs/SESSIONS.md, and tries starts that need an application each. */
+/**
+ * Measures the rows of Spring in the table of docs/reference/BENCHMARKS.md, and tries starts that need an application
+ * each.
+ */
 @Tag("long")
 class SpringRaceIT {
     private static final int RACES = 1_000;

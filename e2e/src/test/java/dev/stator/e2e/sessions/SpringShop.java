@@ -28,9 +28,9 @@ record SpringShop(String classPath) {
     /** No Maven repository has this version, so the application gets the jars of this build. */
     private static final String VERSION = "0-under-test";
 
-    /** Builds the application with the dependency of docs/SESSIONS.md, and these starters of Spring Boot. */
+    /** Builds the application with the dependency of docs/develop/SPRING.md, and these starters of Spring Boot. */
     static SpringShop withStator(Path directory, String boot, String... starters) throws IOException {
-        String dependency = first("<dependency>.*</dependency>", ROOT.resolve("docs/SESSIONS.md"));
+        String dependency = first("<dependency>.*</dependency>", ROOT.resolve("docs/develop/SPRING.md"));
         return build(directory, boot, dependency.replace("VERSION", VERSION) + starters(starters));
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Waits for the stores to recover from a fault, and reports the errors that their nodes have counted or logged. */
 final class Health {
-    /** These stay 0 on sound disks, as {@code docs/METRICS.md} says. */
+    /** These stay 0 on sound disks, as {@code docs/reference/METRICS.md} says. */
     private static final List<String> ERROR_METRICS = List.of(
             "stator_answer_failed_total",
             "stator_corrupt_total",

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The writes of one value or of one field, which follow each other, and what a reading must show of them. The rules are
- * those of {@code docs/CONSISTENCY.md} and {@code docs/BACKUP.md}. Pure, and for one thread at a time.
+ * those of {@code docs/develop/CONSISTENCY.md} and {@code docs/operate/BACKUP.md}. Pure, and for one thread at a time.
  *
  * <ol>
  *   <li>A reading shows the last write that was acknowledged before it, or a later one (G2). A write that hints hold

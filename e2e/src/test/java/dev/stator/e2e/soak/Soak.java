@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
         description = {
             "Loads two linked local stores, upgrades them from the last release under load, and injects one fault"
                     + " after another. It checks each read, and at the end both stores and a restored backup. See"
-                    + " docs/TESTING.md."
+                    + " docs/internals/TESTING.md."
         },
         footer = {
             "",

@@ -51,8 +51,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The HTTPS port for clients (docs/API.md). An {@link ExchangeHandler} passes each request to the {@link Router}. It
- * runs on the loops of the shards, so a request stays on its connection's loop if its key belongs to that shard.
+ * The HTTPS port for clients (docs/reference/API.md). An {@link ExchangeHandler} passes each request to the {@link
+ * Router}. It runs on the loops of the shards, so a request stays on its connection's loop if its key belongs to that
+ * shard.
  */
 public final class HttpServer {
     /**

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** {@code /v1/ring}, {@code /v1/ring/locate/{key}} and {@code /v1/store} (docs/API.md). Any thread. */
+/** {@code /v1/ring}, {@code /v1/ring/locate/{key}} and {@code /v1/store} (docs/reference/API.md). Any thread. */
 public final class RingResource {
     private static final int FALLBACKS_SHOWN = 5;
     private static final String SLOW = "stator-slow";

@@ -1,7 +1,8 @@
 package dev.stator.node.kernel;
 
 /**
- * The settings that a store keeps for ever (docs/API.md). A data directory made for other settings is refused.
+ * The settings that a store keeps for ever (docs/reference/API.md). A data directory made for other settings is
+ * refused.
  *
  * @param factor N; {@code readQuorum} R and {@code writeQuorum} W are 1..N
  * @param partitions Q, a power of two

@@ -2,7 +2,10 @@ package dev.stator.node.message;
 
 import java.util.List;
 
-/** The condition of a write: {@code If-Match} or {@code If-None-Match} (docs/API.md). A tombstone counts as absent. */
+/**
+ * The condition of a write: {@code If-Match} or {@code If-None-Match} (docs/reference/API.md). A tombstone counts as
+ * absent.
+ */
 public record Condition(Test test, List<String> entityTags) {
     public enum Test {
         NONE,

@@ -2,7 +2,10 @@ package dev.stator.node.version;
 
 import java.util.List;
 
-/** The strong ETag of a key: the id of its version, or a hash of the ids if the key shows several (docs/API.md). */
+/**
+ * The strong ETag of a key: the id of its version, or a hash of the ids if the key shows several
+ * (docs/reference/API.md).
+ */
 public record EntityTag(String text) {
 
     /** @param values what the key shows: {@link KeyState#values} */

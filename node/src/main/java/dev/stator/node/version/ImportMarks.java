@@ -3,8 +3,9 @@ package dev.stator.node.version;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the writes of imports and restores (docs/IMPORT.md). Merges take a key beyond the limits, and its backup
- * must be restorable, so these writes have higher limits. The marks prevent accidents; they are no access control.
+ * Recognises the writes of imports and restores (docs/operate/IMPORT.md). Merges take a key beyond the limits, and its
+ * backup must be restorable, so these writes have higher limits. The marks prevent accidents; they are no access
+ * control.
  */
 public final class ImportMarks {
     /** The commands of all releases send this form. */

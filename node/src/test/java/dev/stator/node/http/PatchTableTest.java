@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what docs/API.md says about patches, over HTTP/1.1 and HTTP/2. The JSON here has ' in place of ". */
+/** Tests what docs/reference/API.md says about patches, over HTTP/1.1 and HTTP/2. The JSON here has ' in place of ". */
 class PatchTableTest extends BothVersions {
     private static final String MERGE = "application/merge-patch+json";
     private static final String WHOLE = "application/vnd.stator.fields+json";

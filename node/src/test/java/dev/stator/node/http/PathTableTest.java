@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the paths and methods of docs/API.md over HTTP/1.1 and HTTP/2: keys, the ring, the store, and unknown paths.
+ * Tests the paths and methods of docs/reference/API.md over HTTP/1.1 and HTTP/2: keys, the ring, the store, and unknown
+ * paths.
  */
 class PathTableTest extends BothVersions {
 

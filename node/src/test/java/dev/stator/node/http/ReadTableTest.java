@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what docs/API.md says about reads, over HTTP/1.1 and HTTP/2. */
+/** Tests what docs/reference/API.md says about reads, over HTTP/1.1 and HTTP/2. */
 class ReadTableTest extends BothVersions {
     private static final Key KEY = Key.of("cart");
 

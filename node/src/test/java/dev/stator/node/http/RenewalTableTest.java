@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests what docs/API.md says about touches, the scope of a TTL, and the expiry that a write reports. The JSON here has
- * ' in place of ".
+ * Tests what docs/reference/API.md says about touches, the scope of a TTL, and the expiry that a write reports. The
+ * JSON here has ' in place of ".
  */
 class RenewalTableTest extends BothVersions {
     private static final String CART = "/v1/keys/cart";

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what docs/API.md says about writes, over HTTP/1.1 and HTTP/2. */
+/** Tests what docs/reference/API.md says about writes, over HTTP/1.1 and HTTP/2. */
 class WriteTableTest extends BothVersions {
     private static final Key KEY = Key.of("cart");
 

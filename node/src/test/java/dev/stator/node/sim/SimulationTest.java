@@ -10,9 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs whole clusters in virtual time with all faults (docs/TESTING.md). Without properties it always runs the same
- * seeds, so that it fails only by a change of the code. The build without {@code -Pfaults} runs only the first of
- * them ({@code -Dtest.quick}).
+ * Runs whole clusters in virtual time with all faults (docs/internals/TESTING.md). Without properties it always runs
+ * the same seeds, so that it fails only by a change of the code. The build without {@code -Pfaults} runs only the first
+ * of them ({@code -Dtest.quick}).
  *
  * <p>{@code -Dsim.seed=N} runs one seed, {@code -Dsim.trace=true} prints its events, and {@code -Dsim.without=...}
  * leaves parts of it out ({@link Trim}). {@code -Dsim.seeds=N} or {@code -Dsim.minutes=N} run more seeds, each day

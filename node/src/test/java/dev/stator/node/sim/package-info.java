@@ -1,6 +1,6 @@
 /**
- * The simulator (docs/TESTING.md) runs whole clusters of the real kernel on simulated clocks, disks and networks, in
- * virtual time. One seed decides all chance, so each failure can be replayed.
+ * The simulator (docs/internals/TESTING.md) runs whole clusters of the real kernel on simulated clocks, disks and
+ * networks, in virtual time. One seed decides all chance, so each failure can be replayed.
  *
  * <ul>
  *   <li>{@link dev.stator.node.sim.Simulation} runs one seed: chaos, a pause, a read of each key, and the final checks.

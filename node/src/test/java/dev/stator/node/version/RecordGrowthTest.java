@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures how a record grows with the starts of the nodes that write its key (docs/SIZING.md). */
+/** Measures how a record grows with the starts of the nodes that write its key (docs/operate/SIZING.md). */
 class RecordGrowthTest {
     private static final byte[] VALUE = new byte[100];
 

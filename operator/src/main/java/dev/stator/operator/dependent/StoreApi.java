@@ -10,6 +10,7 @@ import dev.stator.operator.desired.RingDocument;
 import dev.stator.operator.desired.StoreObjects;
 import dev.stator.operator.plan.model.Budget;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.RingFormatException;
 import dev.stator.ring.RingState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -312,9 +313,10 @@ public final class StoreApi {
                 .collect(Collectors.joining(", "));
         return objects.stream().allMatch(this::isPredecessors)
                 ? Hold.waiting(
-                        "PredecessorLeaving", "objects of a deleted KeyValueStore of this name still exist: " + listed)
+                        Reason.PredecessorLeaving,
+                        "objects of a deleted KeyValueStore of this name still exist: " + listed)
                 : Hold.stuck(
-                        "NameTaken",
+                        Reason.NameTaken,
                         "objects of these names belong to another owner, so the operator changes nothing: " + listed);
     }
 

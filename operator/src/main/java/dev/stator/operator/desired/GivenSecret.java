@@ -6,6 +6,7 @@ import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.GivenCertificate;
 import dev.stator.operator.certificate.VouchedNames;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -35,31 +36,31 @@ record GivenSecret(Optional<GivenCertificate> certificate, Optional<Hold> troubl
     static GivenSecret of(KeyValueStore store, String name, Optional<Secret> secret, Instant now) {
         Names names = Names.of(store);
         if (secret.isEmpty()) {
-            return refused("SecretMissing", "there is no Secret " + name + " in namespace " + names.namespace());
+            return refused(Reason.SecretMissing, "there is no Secret " + name + " in namespace " + names.namespace());
         }
         String here = "Secret " + name + ": ";
         Map<String, String> data = Optional.ofNullable(secret.get().getData()).orElse(Map.of());
         for (String entry : List.of("tls.crt", "tls.key")) {
             if (!data.containsKey(entry)) {
-                return refused("CertificateUnreadable", here + "it has no " + entry);
+                return refused(Reason.CertificateUnreadable, here + "it has no " + entry);
             }
         }
         GivenCertificate given;
         try {
             given = GivenCertificate.ofPem(text(data, "tls.crt"), text(data, "tls.key"), text(data, "ca.crt"));
         } catch (IllegalArgumentException e) {
-            return refused("CertificateUnreadable", here + e.getMessage());
+            return refused(Reason.CertificateUnreadable, here + e.getMessage());
         }
         if (!given.isPair()) {
-            return refused("WrongKey", here + "tls.key is not the key of the certificate in tls.crt");
+            return refused(Reason.WrongKey, here + "tls.key is not the key of the certificate in tls.crt");
         }
         Instant begin = given.leaf().getNotBefore().toInstant();
         Instant end = given.leaf().getNotAfter().toInstant();
         if (!end.isAfter(now)) {
-            return refused("CertificateExpired", here + "the certificate expired at " + end);
+            return refused(Reason.CertificateExpired, here + "the certificate expired at " + end);
         }
         if (begin.isAfter(now)) {
-            return refused("CertificateNotValidYet", here + "the certificate is valid only from " + begin);
+            return refused(Reason.CertificateNotValidYet, here + "the certificate is valid only from " + begin);
         }
         VouchedNames vouched = VouchedNames.of(given.leaf());
         List<String> missing = hosts(store).stream()
@@ -67,7 +68,7 @@ record GivenSecret(Optional<GivenCertificate> certificate, Optional<Hold> troubl
                 .toList();
         if (!missing.isEmpty()) {
             return refused(
-                    "NameMissing",
+                    Reason.NameMissing,
                     here + "the certificate does not name " + String.join(", ", missing)
                             + "; spec.tls.additionalNames says by which names clients reach the store");
         }
@@ -87,7 +88,7 @@ record GivenSecret(Optional<GivenCertificate> certificate, Optional<Hold> troubl
         return new String(Base64.getDecoder().decode(data.getOrDefault(entry, "")), StandardCharsets.US_ASCII);
     }
 
-    private static GivenSecret refused(String reason, String message) {
+    private static GivenSecret refused(Reason reason, String message) {
         return new GivenSecret(Optional.empty(), Optional.of(Hold.stuck(reason, message)));
     }
 }

@@ -5,6 +5,7 @@ import dev.stator.operator.certificate.AlternativeName;
 import dev.stator.operator.certificate.GivenCertificate;
 import dev.stator.operator.certificate.ServerNames;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Instant;
@@ -52,7 +53,8 @@ public record ServerTls(
         Optional<Hold> trouble = wrong.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Hold.stuck(
-                        "NameInvalid", "spec.tls.additionalNames: invalid IP address " + String.join(", ", wrong)));
+                        Reason.NameInvalid,
+                        "spec.tls.additionalNames: invalid IP address " + String.join(", ", wrong)));
         return new ServerTls(names, balancer.flatMap(LoadBalancer::openAddress), Optional.empty(), trouble);
     }
 

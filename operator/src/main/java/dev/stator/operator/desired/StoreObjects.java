@@ -8,6 +8,7 @@ import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.api.Storage;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -106,13 +107,14 @@ public final class StoreObjects {
             Optional<String> problem = Optional.ofNullable(pool.resources()).flatMap(NodeResources::problem);
             if (problem.isPresent()) {
                 return Optional.of(
-                        Hold.stuck("ResourcesRefused", "resources of pool " + pool.name() + ": " + problem.get()));
+                        Hold.stuck(Reason.ResourcesRefused, "resources of pool " + pool.name() + ": " + problem.get()));
             }
             try {
                 template(pool);
             } catch (PodPatch.RefusedException e) {
                 return Optional.of(Hold.stuck(
-                        "PatchRefused", "template.patch of pool " + pool.name() + " is refused: " + e.getMessage()));
+                        Reason.PatchRefused,
+                        "template.patch of pool " + pool.name() + " is refused: " + e.getMessage()));
             }
         }
         return Optional.empty();

@@ -1,10 +1,12 @@
 package dev.stator.operator.link;
 
 import dev.stator.operator.api.Links;
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.ring.link.LinkReport;
 import java.time.Duration;
@@ -121,7 +123,8 @@ public final class LinkPlan {
         } else if (before.find(contact.clusterId()).isEmpty() && !doAllNodesKnowLinks()) {
             holdsByName.put(
                     entry.name(),
-                    Hold.waiting("UpgradeFirst", "the link begins when all nodes run a release that supports links"));
+                    Hold.waiting(
+                            Reason.UpgradeFirst, "the link begins when all nodes run a release that supports links"));
         } else {
             put(entry.name(), contact, entry.paused(), 0);
         }
@@ -132,7 +135,7 @@ public final class LinkPlan {
     }
 
     private void refuse(Links.Store entry, String message) {
-        holdsByName.put(entry.name(), Hold.stuck("LinkRefused", message));
+        holdsByName.put(entry.name(), Hold.stuck(Reason.Refused, message));
     }
 
     /** A pod without a report runs the release of other pods of its template. */
@@ -162,12 +165,12 @@ public final class LinkPlan {
         String subject = "store " + store.name() + " (" + store.clusterId() + ") ";
         if (now.getEpochSecond() >= endSeconds) {
             givenUp.add(store.clusterId());
-            events.add(StoreEvent.normal("LinkGivenUp", subject + "is given up permanently"));
+            events.add(StoreEvent.normal(EventReason.LinkGivenUp, subject + "is given up permanently"));
             return;
         }
         put(store.name(), store.contact(), true, endSeconds);
         if (!store.isRemoved()) {
-            events.add(StoreEvent.warning("LinkRemoved", subject + removal(endSeconds)));
+            events.add(StoreEvent.warning(EventReason.LinkRemoved, subject + removal(endSeconds)));
         }
     }
 

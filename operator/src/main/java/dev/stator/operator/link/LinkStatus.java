@@ -4,8 +4,11 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.KeyValueStoreStatus.Link;
 import dev.stator.operator.api.Links;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.ring.link.LinkReport;
 import dev.stator.ring.link.LinkReport.State;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Composes {@code status.links}, the condition LinksInStep and their events. No other condition depends on links. */
 public final class LinkStatus {
-    private static final String CONDITION = "LinksInStep";
+    private static final ConditionType CONDITION = ConditionType.LinksInStep;
 
     private LinkStatus() {}
 
@@ -68,19 +71,27 @@ public final class LinkStatus {
                 .isPresent();
         List<Link> old = before == null ? List.of() : before.links();
         return after.links().stream()
-                .filter(link -> isKnown && stateOf(link) != State.CatchingUp)
+                .filter(link -> isKnown)
                 .filter(link -> old.stream()
                         .noneMatch(was ->
                                 was.name().equals(link.name()) && was.state().equals(link.state())))
-                .map(link -> stateOf(link).compareTo(State.Unreachable) >= 0
-                        ? StoreEvent.warning("Link" + link.state(), sentence(link))
-                        : StoreEvent.normal("Link" + link.state(), sentence(link)))
+                .flatMap(link -> event(link).stream())
                 .toList();
+    }
+
+    private static Optional<StoreEvent> event(Link link) {
+        return switch (stateOf(link)) {
+            case CatchingUp -> Optional.empty();
+            case InStep -> Optional.of(StoreEvent.normal(EventReason.LinkInStep, sentence(link)));
+            case Paused -> Optional.of(StoreEvent.normal(EventReason.LinkPaused, sentence(link)));
+            case Unreachable -> Optional.of(StoreEvent.warning(EventReason.LinkUnreachable, sentence(link)));
+            case Refused -> Optional.of(StoreEvent.warning(EventReason.LinkRefused, sentence(link)));
+        };
     }
 
     public static StoreEvent secretChanged(String secret) {
         return StoreEvent.warning(
-                "LinkSecretChanged",
+                EventReason.LinkSecretChanged,
                 "Secret " + secret + " has a new address or CA: copy it to the linked stores again");
     }
 
@@ -120,19 +131,23 @@ public final class LinkStatus {
 
     private static ConditionValue finding(List<Link> links, LinkPlan plan) {
         if (links.isEmpty()) {
-            return ConditionValue.unknown("NoLinks", "spec.links names no other store");
+            return ConditionValue.unknown(Reason.NoLinks, "spec.links names no other store");
         }
         State worst = links.stream()
                 .map(LinkStatus::stateOf)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         if (!plan.hasReports() && worst != State.Refused) {
-            return ConditionValue.unknown("NodesNotHeard", "no node of this store reports its status: see Ready");
+            return ConditionValue.unknown(Reason.NodesNotHeard, "no node of this store reports its status: see Ready");
         }
         String message = links.stream().map(LinkStatus::sentence).collect(Collectors.joining("; "));
-        return worst == State.InStep
-                ? ConditionValue.yes(worst.name(), message)
-                : ConditionValue.no(worst.name(), message);
+        return switch (worst) {
+            case InStep -> ConditionValue.yes(Reason.InStep, message);
+            case CatchingUp -> ConditionValue.no(Reason.CatchingUp, message);
+            case Paused -> ConditionValue.no(Reason.Paused, message);
+            case Unreachable -> ConditionValue.no(Reason.Unreachable, message);
+            case Refused -> ConditionValue.no(Reason.Refused, message);
+        };
     }
 
     private static State stateOf(Link link) {

@@ -1,6 +1,7 @@
 package dev.stator.operator.plan;
 
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public sealed interface Adoption {
         Optional<Volume> leaving = volumes.stream().filter(Volume::isLeaving).findFirst();
         if (known.isEmpty() && leaving.isPresent()) {
             return new Refused(Hold.waiting(
-                    "PredecessorLeaving",
+                    Reason.PredecessorLeaving,
                     "PersistentVolumeClaim " + leaving.get().name()
                             + " of a deleted KeyValueStore of this name still exists"));
         }
@@ -37,17 +38,17 @@ public sealed interface Adoption {
         for (Volume volume : volumes) {
             if (volume.clusterId().isEmpty()) {
                 return refused(
-                        "NameTaken",
+                        Reason.NameTaken,
                         "PersistentVolumeClaim " + volume.name()
                                 + " has no label stator.dev/cluster-id, so it may belong to another owner: "
-                                + "see \"Back up and restore\" in docs/OPERATIONS.md");
+                                + "see \"Volume snapshots\" in docs/operate/RESTORE.md");
             }
             clusters.add(volume.clusterId().get());
         }
         known.ifPresent(clusters::add);
         if (clusters.size() > 1) {
             return refused(
-                    "RetainedVolumesMismatch",
+                    Reason.RetainedVolumesMismatch,
                     "the PersistentVolumeClaims for this store's nodes hold data of different stores: "
                             + String.join(", ", clusters));
         }
@@ -56,7 +57,7 @@ public sealed interface Adoption {
                     volume.settings().orElse(settings); // a restored claim may say nothing: the node checks them
             if (!theirs.equals(settings)) {
                 return refused(
-                        "RetainedVolumesMismatch",
+                        Reason.RetainedVolumesMismatch,
                         "PersistentVolumeClaim " + volume.name() + " was retained from a store with " + theirs
                                 + ", this one has " + settings);
             }
@@ -65,7 +66,7 @@ public sealed interface Adoption {
         return new Of(clusterId, !clusterId.equals(uid));
     }
 
-    private static Adoption refused(String reason, String message) {
+    private static Adoption refused(Reason reason, String message) {
         return new Refused(Hold.stuck(reason, message));
     }
 }

@@ -3,6 +3,7 @@ package dev.stator.operator.plan;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.Volume;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,6 @@ import java.util.stream.Collectors;
  * data would go.
  */
 public final class LeavingVolumes {
-    /** Why a store is degraded that is about to lose a volume. */
-    public static final String REASON = "VolumeLeaving";
 
     private LeavingVolumes() {}
 
@@ -42,7 +41,7 @@ public final class LeavingVolumes {
         return volumes.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Hold.stuck(
-                        REASON,
+                        Reason.VolumeLeaving,
                         String.join(", ", volumes) + (volumes.size() == 1 ? " is" : " are")
                                 + " being deleted: Kubernetes deletes the data as soon as the pod is gone. Until then "
                                 + "no pod of this"

@@ -12,6 +12,7 @@ import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.PoolState;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
@@ -51,7 +52,7 @@ import java.util.stream.Stream;
  */
 final class Rollout {
     private static final Hold CLOSING =
-            Hold.waiting("BudgetClosed", "the PodDisruptionBudget is being closed for the next group of pods");
+            Hold.waiting(Reason.BudgetClosed, "the PodDisruptionBudget is being closed for the next group of pods");
 
     private final Observed seen;
     private final Absences absences;
@@ -242,7 +243,7 @@ final class Rollout {
             }
             if (state == null || !state.isHeeded() || !state.templateHash().equals(pool.getValue())) {
                 return Optional.of(Hold.waiting(
-                        "TemplateNotInForce",
+                        Reason.TemplateNotInForce,
                         "the StatefulSet of pool " + pool.getKey()
                                 + " does not create pods from the newest template yet"));
             }
@@ -258,13 +259,14 @@ final class Rollout {
                     .count();
             if (templates.containsKey(pool.getKey()) && pods < state.replicas() && lacksMember(pool.getKey())) {
                 return Optional.of(Hold.waiting(
-                        "PodMissing", "pool " + pool.getKey() + " has " + pods + " of " + state.replicas() + " pods"));
+                        Reason.PodMissing,
+                        "pool " + pool.getKey() + " has " + pods + " of " + state.replicas() + " pods"));
             }
         }
         return seen.pods().values().stream()
                 .filter(NodePod::isLeaving)
                 .findFirst()
-                .map(pod -> Hold.waiting("PodLeaving", "pod " + pod.name() + " has not exited yet"));
+                .map(pod -> Hold.waiting(Reason.PodLeaving, "pod " + pod.name() + " has not exited yet"));
     }
 
     private boolean lacksMember(String pool) {
@@ -288,7 +290,7 @@ final class Rollout {
         boolean isOpen = seen.budget().budget().isOpen() && seen.budget().isHeeded();
         return hold.isPresent() || isOpen || !lost.isEmpty()
                 ? hold
-                : Optional.of(Hold.waiting("BudgetClosed", "the PodDisruptionBudget allows no eviction yet"));
+                : Optional.of(Hold.waiting(Reason.BudgetClosed, "the PodDisruptionBudget allows no eviction yet"));
     }
 
     private Optional<Hold> changing(RingState ring, List<String> lost) {
@@ -297,7 +299,7 @@ final class Rollout {
 
     private static Optional<Hold> moving(RingState ring) {
         return ring.placements().stream().anyMatch(placement -> placement.phase() != Placement.Phase.STABLE)
-                ? Optional.of(Hold.waiting("RingMoving", "partitions are moving between nodes"))
+                ? Optional.of(Hold.waiting(Reason.RingMoving, "partitions are moving between nodes"))
                 : Optional.empty();
     }
 
@@ -308,8 +310,8 @@ final class Rollout {
                 .filter(node -> members.contains(node.getKey()) && !tolerated.contains(node.getKey()))
                 .filter(node -> !node.getValue().ringHash().equals(ring.hash().toString()))
                 .findFirst()
-                .map(node ->
-                        Hold.waiting("RingNotHeard", "node " + node.getKey() + " does not report the current ring"));
+                .map(node -> Hold.waiting(
+                        Reason.RingNotHeard, "node " + node.getKey() + " does not report the current ring"));
     }
 
     private static List<NodePod> only(List<NodePod> pods, Predicate<NodePod> isWanted) {

@@ -2,6 +2,7 @@ package dev.stator.operator.plan;
 
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,7 @@ public sealed interface RolloutDecision {
     /** Returns the wait that takes the place of a decision that {@link #isEvicting}, if evictions are refused. */
     default Wait kept() {
         Hold hold = Hold.waiting(
-                "KeptByDisruptionBudget",
+                Reason.KeptByDisruptionBudget,
                 "a PodDisruptionBudget or a webhook blocks the eviction of a pod, for example because another pod is"
                         + " missing");
         return new Wait(hold, this instanceof Replace replace ? replace.progress() : ((Wait) this).progress());

@@ -3,13 +3,14 @@ package dev.stator.operator.plan;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.NodePool;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.ring.PoolSizes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,12 +22,9 @@ import java.util.TreeMap;
  * ring does not change.
  */
 public final class StoppedStore {
-    public static final String STOPPING = "Stopping";
-    public static final String STOPPED = "Stopped";
-    public static final String STARTING = "Starting";
 
     /** The reasons of conditions while a store stops, is stopped or starts again. None of them is a fault. */
-    public static final Set<String> REASONS = Set.of(STOPPING, STOPPED, STARTING);
+    public static final Set<Reason> REASONS = Set.of(Reason.Stopping, Reason.Stopped, Reason.Starting);
 
     /** A node that is not ready this long after the start counts as missing. */
     private static final Duration START_MAX = Duration.ofMinutes(5);
@@ -57,16 +55,16 @@ public final class StoppedStore {
     public static Optional<Hold> phase(KeyValueStore store, Observed seen, Optional<String> notReady, Instant now) {
         if (!isStopped(store, seen)) {
             return notReady.filter(nodes -> seen.ring().isPresent() && hasJustStarted(store, now))
-                    .map(nodes -> Hold.waiting(STARTING, "the store is starting: " + nodes));
+                    .map(nodes -> Hold.waiting(Reason.Starting, "the store is starting: " + nodes));
         }
         int pods = seen.pods().size();
         return Optional.of(
                 pods == 0
                         ? Hold.waiting(
-                                STOPPED,
+                                Reason.Stopped,
                                 "spec.stopped is true: no node runs; volumes, certificates and the ring are kept")
                         : Hold.waiting(
-                                STOPPING,
+                                Reason.Stopping,
                                 "spec.stopped is true: " + pods + (pods == 1 ? " pod has" : " pods have")
                                         + " not exited yet"));
     }
@@ -74,12 +72,12 @@ public final class StoppedStore {
     private static boolean hasJustStarted(KeyValueStore store, Instant now) {
         Optional<KeyValueStoreStatus> before = Optional.ofNullable(store.getStatus());
         boolean wasStopped = before.map(KeyValueStoreStatus::conditions)
-                .flatMap(conditions -> ConditionValue.find(conditions, "Ready"))
-                .filter(ready -> List.of(STOPPING, STOPPED).contains(ready.getReason()))
+                .flatMap(conditions -> ConditionValue.find(conditions, ConditionType.Ready))
+                .filter(ready -> Reason.Stopping.isOf(ready) || Reason.Stopped.isOf(ready))
                 .isPresent();
         return wasStopped
                 || before.map(KeyValueStoreStatus::operation)
-                        .filter(operation -> STARTING.equals(operation.phase()))
+                        .filter(operation -> Reason.Starting.name().equals(operation.phase()))
                         .map(KeyValueStoreStatus.Operation::startedAt)
                         .filter(since -> now.isBefore(Instant.parse(since).plus(START_MAX)))
                         .isPresent();

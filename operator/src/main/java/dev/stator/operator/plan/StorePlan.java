@@ -7,6 +7,7 @@ import dev.stator.operator.plan.model.Budget;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.ring.ForcedRemoval;
 import dev.stator.operator.plan.ring.PlanApproval;
 import dev.stator.operator.plan.ring.PoolSizes;
@@ -95,7 +96,7 @@ public record StorePlan(
 
     /** Returns the same plan after the API server refused a write. */
     public StorePlan denied(String message) {
-        return refusedBy(Hold.stuck("RefusedByKubernetes", message));
+        return refusedBy(Hold.stuck(Reason.RefusedByKubernetes, message));
     }
 
     private StorePlan refusedBy(Hold hold) {

@@ -5,6 +5,7 @@ import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.Storage;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.PoolSizes;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ import java.util.TreeSet;
  * @param stuck volumes that cannot have the size, by name, with the reason
  */
 public record VolumeGrowth(List<Growth> growths, List<String> growing, SortedMap<String, String> stuck) {
-    public static final String CANNOT = "VolumesCannotGrow";
 
     /** No volume grows. */
     static final VolumeGrowth NONE = new VolumeGrowth(List.of(), List.of(), new TreeMap<>());
@@ -114,7 +114,7 @@ public record VolumeGrowth(List<Growth> growths, List<String> growing, SortedMap
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Hold.stuck(
-                        CANNOT,
+                        Reason.VolumesCannotGrow,
                         "volumes keep their current size, and the store keeps serving; " + String.join("; ", reasons)));
     }
 }

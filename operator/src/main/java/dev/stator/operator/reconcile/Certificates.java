@@ -11,6 +11,7 @@ import dev.stator.operator.desired.ServerTls;
 import dev.stator.operator.desired.TlsSecrets;
 import dev.stator.operator.plan.model.CertificateEnds;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -135,7 +136,8 @@ final class Certificates {
                 Optional<IssuedCertificate> live = api.find(wanted);
                 if (live.filter(object -> !api.isOurs(object)).isPresent()) {
                     String name = wanted.getMetadata().getName();
-                    return trouble("NameTaken", "Certificate " + name + " exists and does not belong to this store");
+                    return trouble(
+                            Reason.NameTaken, "Certificate " + name + " exists and does not belong to this store");
                 }
                 if (!store.getSpec().paused()) {
                     api.apply(wanted, live);
@@ -144,17 +146,17 @@ final class Certificates {
                             .ifPresent(api::adopt); // otherwise the private key would outlive the store
                 }
                 return live.flatMap(CertificateOrder::complaint)
-                        .flatMap(message -> trouble("CertificateNotIssued", "cert-manager says: " + message));
+                        .flatMap(message -> trouble(Reason.CertificateNotIssued, "cert-manager says: " + message));
             } catch (KubernetesClientException e) {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return trouble(
-                            "CertManagerMissing",
+                            Reason.CertManagerMissing,
                             "this Kubernetes cluster has no resource cert-manager.io/v1 Certificate");
                 }
                 if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                     throw e; // the next pass reads the current state
                 }
-                return trouble("CertificateNotOrdered", WriteRefusal.message(e));
+                return trouble(Reason.CertificateNotOrdered, WriteRefusal.message(e));
             }
         }
 
@@ -173,7 +175,7 @@ final class Certificates {
             });
         }
 
-        private static Optional<Hold> trouble(String reason, String message) {
+        private static Optional<Hold> trouble(Reason reason, String message) {
             return Optional.of(Hold.stuck(reason, message));
         }
     }

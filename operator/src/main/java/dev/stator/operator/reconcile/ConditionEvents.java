@@ -1,8 +1,10 @@
 package dev.stator.operator.reconcile;
 
 import dev.stator.operator.api.KeyValueStore;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.status.StoreEvents;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -23,9 +25,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ConditionEvents {
     private static final Duration LASTING = Duration.ofSeconds(30);
-    private static final String NOT_READY = "NodesNotReady";
-    private static final Set<String> PASSING =
-            Set.of(NOT_READY, "NodesCutOff", "NodesSilent", "RingNotHeard", "RingNotRead", "StoresNotReported");
+    private static final Set<Reason> PASSING = Set.of(
+            Reason.NodesNotReady,
+            Reason.NodesCutOff,
+            Reason.NodesSilent,
+            Reason.RingNotHeard,
+            Reason.RingNotRead,
+            Reason.StoresNotReported);
 
     private record Announced(List<Condition> conditions, Optional<Instant> troubleSince) {}
 
@@ -38,7 +44,7 @@ final class ConditionEvents {
         Announced last = stores.getOrDefault(uid, new Announced(before, Optional.empty()));
         boolean isTrouble = after.stream()
                 .filter(ConditionEvents::mayPass)
-                .anyMatch(condition -> !condition.getReason().equals(NOT_READY) || !isOnlyRestarting(seen));
+                .anyMatch(condition -> !Reason.NodesNotReady.isOf(condition) || !isOnlyRestarting(seen));
         Optional<Instant> since = Optional.of(last.troubleSince().orElse(now)).filter(time -> isTrouble);
         boolean hasLasted =
                 since.filter(time -> !now.isBefore(time.plus(LASTING))).isPresent();
@@ -54,7 +60,8 @@ final class ConditionEvents {
     }
 
     private static boolean mayPass(Condition condition) {
-        return Set.of("Ready", "Degraded").contains(condition.getType()) && PASSING.contains(condition.getReason());
+        return (ConditionType.Ready.isOf(condition) || ConditionType.Degraded.isOf(condition))
+                && Reason.isAnyOf(PASSING, condition);
     }
 
     /** A missing pod is about to be made, unless Kubernetes refuses that. */

@@ -3,6 +3,7 @@ package dev.stator.operator.reconcile;
 import dev.stator.operator.api.BackupStatus;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
@@ -27,7 +28,7 @@ public record LastPass(
     /** Returns whether the store should serve, and has partitions with too few nodes. */
     public boolean isUnavailable() {
         return !isStopped
-                && ConditionValue.find(conditions, "QuorumAvailable")
+                && ConditionValue.find(conditions, ConditionType.QuorumAvailable)
                         .filter(condition -> condition.getStatus().equals("False"))
                         .isPresent();
     }

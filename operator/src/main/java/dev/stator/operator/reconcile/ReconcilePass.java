@@ -27,6 +27,7 @@ import dev.stator.operator.plan.backup.RestoreReport;
 import dev.stator.operator.plan.model.Budget;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.RingDecision;
@@ -147,7 +148,7 @@ final class ReconcilePass {
             if (!Refusals.isCauseOf(e)) {
                 throw e;
             }
-            return refuse(Hold.stuck("RefusedByKubernetes", WriteRefusal.message(e))).next;
+            return refuse(Hold.stuck(Reason.RefusedByKubernetes, WriteRefusal.message(e))).next;
         }
     }
 
@@ -219,7 +220,7 @@ final class ReconcilePass {
         } catch (RingFormatException e) {
             String cure =
                     "; deleting ConfigMap " + names.ring() + " makes the operator recover the ring from the nodes";
-            throw refuse(Hold.stuck("RingUnreadable", e.getMessage() + cure));
+            throw refuse(Hold.stuck(Reason.RingUnreadable, e.getMessage() + cure));
         }
         List<PersistentVolumeClaim> claims = api.volumes().claims();
         api.volumes().keep(claims, statefulSets.values());

@@ -16,6 +16,7 @@ import dev.stator.operator.plan.backup.JobRun;
 import dev.stator.operator.plan.backup.JobStep;
 import dev.stator.operator.plan.backup.UnfinishedBackup;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import java.time.Instant;
@@ -58,16 +59,18 @@ final class StoreBackups {
                     .toList();
             obstacle = live.filter(found -> !api.isOurs(found))
                     .map(found -> Hold.stuck(
-                            "NameTaken",
+                            Reason.NameTaken,
                             "CronJob " + Names.of(store).backup() + " belongs to another owner, so spec.backup has no"
                                     + " effect: delete that CronJob, or give it another name"))
                     .or(() -> BackupSchedule.problem(backup, now));
             trouble = Optional.ofNullable(backup.secretName())
                     .filter(name -> api.secret(name).isEmpty())
                     .map(name -> Hold.stuck(
-                            "SecretMissing", "there is no Secret " + name + ", which spec.backup.secretName names"))
+                            Reason.SecretMissing,
+                            "there is no Secret " + name + ", which spec.backup.secretName names"))
                     .or(() -> live.flatMap(jobs::refusal)
-                            .map(why -> Hold.stuck("RefusedByKubernetes", "Kubernetes cannot create a Job: " + why)));
+                            .map(why ->
+                                    Hold.stuck(Reason.RefusedByKubernetes, "Kubernetes cannot create a Job: " + why)));
         }));
     }
 
@@ -96,8 +99,8 @@ final class StoreBackups {
             Optional<Unfinished> unfinished = UnfinishedBackup.of(BackupReport.of(store.getStatus()), runs, now);
             api.apply(BackupObjects.cronJob(template, backup, isSuspended, unfinished), live);
         } catch (PodPatch.RefusedException e) {
-            obstacle =
-                    Optional.of(Hold.stuck("PatchRefused", "spec.backup.template.patch is refused: " + e.getMessage()));
+            obstacle = Optional.of(
+                    Hold.stuck(Reason.PatchRefused, "spec.backup.template.patch is refused: " + e.getMessage()));
         }
     }
 
@@ -125,6 +128,6 @@ final class StoreBackups {
 
     private void attempt(Runnable requests) {
         WriteRefusal.of(requests)
-                .ifPresent(message -> obstacle = Optional.of(Hold.stuck("RefusedByKubernetes", message)));
+                .ifPresent(message -> obstacle = Optional.of(Hold.stuck(Reason.RefusedByKubernetes, message)));
     }
 }

@@ -9,6 +9,7 @@ import dev.stator.operator.desired.Platform;
 import dev.stator.operator.desired.StoreAddress;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -87,11 +88,11 @@ final class StoreJobs {
     /** Returns why no backup is expected now. */
     private Optional<Hold> rest() {
         if (store.getSpec().stopped()) {
-            return Optional.of(Hold.waiting("Stopped", "no backup begins while spec.stopped is true"));
+            return Optional.of(Hold.waiting(Reason.Stopped, "no backup begins while spec.stopped is true"));
         } else if (isRestoring()) {
-            return Optional.of(Hold.waiting("Restoring", "backups begin when the restore has succeeded"));
+            return Optional.of(Hold.waiting(Reason.Restoring, "backups begin when the restore has succeeded"));
         } else if (isNew) {
-            return Optional.of(Hold.waiting("RingNotPublished", "backups begin when the store has its ring"));
+            return Optional.of(Hold.waiting(Reason.RingNotPublished, "backups begin when the store has its ring"));
         }
         return Optional.empty();
     }

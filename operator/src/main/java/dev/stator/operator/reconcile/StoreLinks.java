@@ -14,6 +14,7 @@ import dev.stator.operator.link.LinkState;
 import dev.stator.operator.link.LinkStatus;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -101,7 +102,7 @@ final class StoreLinks {
                         api.secret(names.link()).filter(api::isOurs).ifPresent(api::delete);
                     }
                 })
-                .ifPresent(message -> trouble = Optional.of(Hold.stuck("RefusedByKubernetes", message)));
+                .ifPresent(message -> trouble = Optional.of(Hold.stuck(Reason.RefusedByKubernetes, message)));
     }
 
     KeyValueStoreStatus addTo(KeyValueStoreStatus status) {
@@ -130,7 +131,7 @@ final class StoreLinks {
             }
         } else {
             trouble = Optional.of(Hold.waiting(
-                    "NoAddress",
+                    Reason.NoAddress,
                     "Secret " + names.link() + " is written when the load balancer of Service " + names.link()
                             + " has an address, or spec.links.address names one"));
         }
@@ -140,7 +141,7 @@ final class StoreLinks {
     private boolean apply(HasMetadata wanted, Optional<? extends HasMetadata> live) {
         if (live.isPresent() && !api.isOurs(live.get())) {
             trouble = Optional.of(Hold.stuck(
-                    "NameTaken",
+                    Reason.NameTaken,
                     wanted.getKind() + " " + wanted.getMetadata().getName() + " belongs to another owner"));
             return false;
         }

@@ -16,6 +16,7 @@ import dev.stator.operator.plan.backup.RestoreReport;
 import dev.stator.operator.plan.backup.RestoreStep;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -65,7 +66,7 @@ final class StoreRestore {
         job = found.filter(api::isOurs).map(jobs::run);
         if (found.isPresent() && job.isEmpty()) {
             trouble = Optional.of(Hold.stuck(
-                    "NameTaken",
+                    Reason.NameTaken,
                     "Job " + Names.of(store).restore()
                             + " belongs to another owner: the restore begins when it is gone"));
         }
@@ -131,10 +132,10 @@ final class StoreRestore {
     private void attempt(Runnable requests) {
         try {
             WriteRefusal.of(requests)
-                    .ifPresent(message -> trouble = Optional.of(Hold.stuck("RefusedByKubernetes", message)));
+                    .ifPresent(message -> trouble = Optional.of(Hold.stuck(Reason.RefusedByKubernetes, message)));
         } catch (PodPatch.RefusedException e) {
             trouble = Optional.of(
-                    Hold.stuck("PatchRefused", "spec.restoreFrom.template.patch is refused: " + e.getMessage()));
+                    Hold.stuck(Reason.PatchRefused, "spec.restoreFrom.template.patch is refused: " + e.getMessage()));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.status.StatusReport;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -54,7 +55,7 @@ public final class UpgradeTurns {
                 .flatMap(other -> stuck(other, now).stream())
                 .findFirst()
                 .orElseGet(() -> Hold.waiting(
-                        "OtherStoreFirst",
+                        Reason.OtherStoreFirst,
                         "stores are upgraded to this operator's version in turn, and store " + name(upgrading.get(0))
                                 + " goes first")));
     }
@@ -83,7 +84,7 @@ public final class UpgradeTurns {
                 .map(KeyValueStoreStatus::conditions)
                 .flatMap(conditions -> StatusReport.degradedSince(conditions, now))
                 .map(since -> Hold.stuck(
-                        StatusReport.UPGRADE_HELD,
+                        Reason.UpgradeHeld,
                         "the upgrade waits for store " + name(other) + ", which has been degraded since " + since
                                 + ": repair that store, or set its spec.paused to true"));
     }

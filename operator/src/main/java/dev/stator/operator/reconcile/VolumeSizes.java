@@ -7,6 +7,7 @@ import dev.stator.operator.dependent.VolumeApi;
 import dev.stator.operator.desired.Names;
 import dev.stator.operator.plan.VolumeGrowth;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.status.StoreEvents;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -50,7 +51,7 @@ final class VolumeSizes {
     static Optional<Hold> overdue(StatefulSet set, Instant now) {
         String name = set.getMetadata().getName();
         return Optional.of(Hold.stuck(
-                        "RefusedByKubernetes",
+                        Reason.RefusedByKubernetes,
                         "Kubernetes does not finish the deletion of StatefulSet " + name
                                 + ", so no pod of it is replaced: a policy may refuse updates of it or its pods, "
                                 + "which 'kubectl annotate --dry-run=server statefulset/" + name + " try=1' shows"))

@@ -2,8 +2,8 @@ package dev.stator.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.testkit.GeneratedFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,20 +12,13 @@ import org.junit.jupiter.api.Test;
 class CrdTest {
     private static final Path COMMITTED = Path.of("../crds/keyvaluestores.stator.dev.yaml");
     private static final Path IN_CHART = Path.of("../charts/stator/templates/keyvaluestores.stator.dev.yaml");
-    private static final Path REFERENCE = Path.of("../docs/KEYVALUESTORE.md");
+    private static final Path REFERENCE = Path.of("../docs/reference/KEYVALUESTORE.md");
 
-    /**
-     * If this test fails after a change of the types, run it with {@code -Dcrds.rewrite=true} and review the
-     * difference.
-     */
     @Test
     void committedDefinitionEqualsTheGeneratedOne() throws IOException {
         String generated = GeneratedCrd.text();
-        if (Boolean.getBoolean("crds.rewrite")) {
-            Files.writeString(COMMITTED, generated);
-        }
 
-        assertThat(Files.readString(COMMITTED)).isEqualTo(generated);
+        GeneratedFile.assertCurrent(COMMITTED, generated, GeneratedCrd.REWRITE);
     }
 
     /**
@@ -39,24 +32,16 @@ class CrdTest {
         String labels = "  {{- with .Values.commonLabels }}\n  labels: {{ toJson . }}\n  {{- end }}\n";
         String template = "{{- if .Values.crds.install }}\n" + annotated.replaceFirst("\nmetadata:\n", "$0" + labels)
                 + "{{- end }}\n";
-        if (Boolean.getBoolean("crds.rewrite")) {
-            Files.writeString(IN_CHART, template);
-        }
 
         assertThat(annotated).doesNotContain("{{");
-        assertThat(Files.readString(IN_CHART)).isEqualTo(template);
+        GeneratedFile.assertCurrent(IN_CHART, template, GeneratedCrd.REWRITE);
     }
 
     @Test
     void referencePageEqualsTheGeneratedOne() throws IOException {
         String generated = ReferencePage.of(GeneratedCrd.schema());
-        if (Boolean.getBoolean("crds.rewrite")) {
-            Files.writeString(REFERENCE, generated);
-        }
 
-        assertThat(Files.readString(REFERENCE))
-                .withFailMessage("docs/KEYVALUESTORE.md is stale. Regenerate it with: %s", GeneratedCrd.REWRITE)
-                .isEqualTo(generated);
+        GeneratedFile.assertCurrent(REFERENCE, generated, GeneratedCrd.REWRITE);
     }
 
     /** The reference page and {@code kubectl explain} show these descriptions. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import dev.stator.testkit.GeneratedFile;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class GeneratedCrd {
     /** Rewrites the CRD, the chart's copy of it and the reference page. */
-    static final String REWRITE = "./mvnw -pl ring,operator test -Dtest=CrdTest -Dcrds.rewrite=true";
+    static final String REWRITE = GeneratedFile.command("operator", "CrdTest");
 
     private static final String HEAD =
             "# Generated from the types in dev.stator.operator.api; rewritten by\n# " + REWRITE + "\n";

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes {@code docs/KEYVALUESTORE.md} from the schema of the CRD. The spec, each object directly in it, and the status
- * have a section. Deeper fields of the spec are rows with their path.
+ * Writes {@code docs/reference/KEYVALUESTORE.md} from the schema of the CRD. The spec, each object directly in it, and
+ * the status have a section. Deeper fields of the spec are rows with their path.
  */
 final class ReferencePage {
     private static final String HEAD = """
             # KeyValueStore reference
 
             This page lists the fields of the resource `KeyValueStore` (`stator.dev/v1alpha1`, short name `kvs`).
-            The [CRD](../crds/keyvaluestores.stator.dev.yaml) has further rules, which a refusal names.
+            The [CRD](../../crds/keyvaluestores.stator.dev.yaml) has further rules, which a refusal names.
             `kubectl explain kvs.status.members` and the like describe the fields within those of the status.
 
             <!-- Generated from dev.stator.operator.api by: %s -->

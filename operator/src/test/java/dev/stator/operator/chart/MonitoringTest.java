@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,9 +117,11 @@ class MonitoringTest {
     /** Returns the objects that the command in the manual adds. */
     private static List<JsonNode> monitoring() throws IOException {
         Map<String, Object> values = new HashMap<>(Map.of("monitoring.labels.release", "prometheus"));
-        String command = Files.readString(MANUAL)
+        String command = ManualPage.of("operate/INSTALL.md")
+                .text()
                 .lines()
-                .filter(line -> line.startsWith("helm upgrade stator charts/stator"))
+                .filter(line -> line.contains("--set monitoring.podMonitor"))
+                .map(line -> line.replace(" \\", ""))
                 .findFirst()
                 .orElseThrow();
         for (String value :

@@ -75,7 +75,7 @@ class AdoptionTest {
     void storeWaitsForVolumesThatAreDeletedWithAnOlderStore() {
         Adoption.Refused refused = (Adoption.Refused) decide(volume(0, "old", SETTINGS, true));
 
-        assertThat(refused.hold().reason()).isEqualTo("PredecessorLeaving");
+        assertThat(refused.hold().reason().name()).isEqualTo("PredecessorLeaving");
         assertThat(refused.hold().isWarning()).isFalse();
     }
 
@@ -84,7 +84,7 @@ class AdoptionTest {
     }
 
     private static String reason(Adoption adoption) {
-        return ((Adoption.Refused) adoption).hold().reason();
+        return ((Adoption.Refused) adoption).hold().reason().name();
     }
 
     private static Volume volume(int ordinal, String clusterId, String settings, boolean isLeaving) {

@@ -148,6 +148,6 @@ class RolloutDecisionTest {
     }
 
     private static String waitsBecause(Scene scene) {
-        return ((RolloutDecision.Wait) scene.decideRollout()).hold().reason();
+        return ((RolloutDecision.Wait) scene.decideRollout()).hold().reason().name();
     }
 }

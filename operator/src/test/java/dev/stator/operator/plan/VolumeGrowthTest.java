@@ -69,7 +69,7 @@ class VolumeGrowthTest {
 
         assertThat(growth.growths()).extracting(VolumeGrowth.Growth::volume).containsExactly("data-cart-std-1");
         assertThat(growth.hold()).hasValueSatisfying(hold -> {
-            assertThat(hold.reason()).isEqualTo("VolumesCannotGrow");
+            assertThat(hold.reason().name()).isEqualTo("VolumesCannotGrow");
             assertThat(hold.message()).contains("data-cart-std-0").doesNotContain("data-cart-std-1");
         });
     }

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.fake.FakeCluster;
 import dev.stator.ring.RingState;
+import dev.stator.testkit.ManualPage;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -58,7 +57,7 @@ class RestoredSnapshotsTest {
 
     /** Creates the claim that the manual shows, for one of the nodes. */
     private PersistentVolumeClaim created(PersistentVolumeClaim former) throws IOException {
-        String manual = Files.readString(Path.of("../docs/OPERATIONS.md"));
+        String manual = ManualPage.of("operate/RESTORE.md").text();
         int start = manual.indexOf("kind: PersistentVolumeClaim");
         String example = "apiVersion: v1\n" + manual.substring(start, manual.indexOf("\nEND\n", start));
         String name = former.getMetadata().getName();

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Tells whether a backup is much fuller than a later one (docs/BACKUP.md): the later one lacks more than a fifth of its
- * keys, and at least ten or all. It counts as much fuller from then on, until nearly all of that loss is back or has
- * expired.
+ * Tells whether a backup is much fuller than a later one (docs/reference/BACKUP-RULES.md): the later one lacks more
+ * than a fifth of its keys, and at least ten or all. It counts as much fuller from then on, until nearly all of that
+ * loss is back or has expired.
  */
 public interface Losses {
     /** Small stores lose a fifth of their keys in ordinary use. */

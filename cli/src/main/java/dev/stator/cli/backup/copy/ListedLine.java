@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * A line of a page of keys. Only its first fields are parsed: the sum, if the node knows sums, and the key. A line
- * without values has no other field (docs/API.md, "Lists of keys").
+ * without values has no other field (docs/reference/API.md, "Lists of keys").
  *
  * @param from where in the page the field of the key begins
  * @param end where the next line begins

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of one backup (docs/BACKUP.md, "Format"). Any thread.
+ * The files of one backup (docs/reference/BACKUP-RULES.md, "Format"). Any thread.
  *
  * @param name of the folder; empty if the destination itself is that folder
  */

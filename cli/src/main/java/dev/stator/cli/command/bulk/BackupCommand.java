@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
             "",
             "S3 takes the credentials of the AWS tools: AWS_ACCESS_KEY_ID and",
             "AWS_SECRET_ACCESS_KEY, AWS_PROFILE, or an IAM role. AWS_ENDPOINT_URL names",
-            "another server than Amazon's. docs/BACKUP.md has the details.",
+            "another server than Amazon's. docs/operate/BACKUP.md has the details.",
             "",
             "Examples:",
             "  stator backup --to s3://backups/cart --keep 7",

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  lines of key<TAB>value",
             "Text is kept in UTF-8. A key that cannot be read is reported, and the others",
             "are written. Ignored fields, an incomplete export and an empty file cause",
-            "warnings. docs/IMPORT.md has all fields, and a recipe for DynamoDB.",
+            "warnings. docs/operate/IMPORT.md has all fields, and a recipe for DynamoDB.",
             "",
             "A value in the store that is newer than the one in the file stays; a value",
             "without a time is as old as its file. A key that was deleted comes back. So an",

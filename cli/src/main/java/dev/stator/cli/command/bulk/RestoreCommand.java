@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "brings deleted keys back. A value in the store that is newer than the one in the",
             "backup stays. A restore prints the command that continues it after an",
             "interruption. It asks for --name if the newest backup lacks many keys of an",
-            "earlier one. Linked stores get the restored keys too. See docs/BACKUP.md.",
+            "earlier one. Linked stores get the restored keys too. See docs/operate/RESTORE.md.",
             "",
             "Examples:",
             "  stator restore --from s3://backups/cart",

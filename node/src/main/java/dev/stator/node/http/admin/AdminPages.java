@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pages of the admin port (docs/API.md): {@code /healthz}, {@code /readyz}, {@code /metrics}, {@code /status} and a
- * console.
+ * The pages of the admin port (docs/reference/API.md): {@code /healthz}, {@code /readyz}, {@code /metrics}, {@code
+ * /status} and a console.
  */
 record AdminPages(
         Supplier<NodeStatus> status, CollectorRegistry registry, Path data, String version, ConsolePages console)

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The admin port (docs/API.md): plain HTTP/1.1 for kubelet and Prometheus, read-only, with the same errors as the HTTPS
- * port. It has its own event loop, so that a large scrape does not delay clients.
+ * The admin port (docs/reference/API.md): plain HTTP/1.1 for kubelet and Prometheus, read-only, with the same errors as
+ * the HTTPS port. It has its own event loop, so that a large scrape does not delay clients.
  */
 public final class AdminServer {
     private static final int BODY_MAX_BYTES = 1024;

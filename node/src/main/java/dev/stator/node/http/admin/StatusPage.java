@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The page {@code /status} of the admin port (docs/API.md). */
+/** The page {@code /status} of the admin port (docs/reference/API.md). */
 record StatusPage(NodeStatus now, Path data, String version) {
     /**
      * Returns what the operator reads of each node in each pass. The size of this page follows the number of

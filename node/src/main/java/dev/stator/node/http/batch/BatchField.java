@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The fields of an operation of a batch (docs/API.md). Most of them stand for a header of the single request. */
+/**
+ * The fields of an operation of a batch (docs/reference/API.md). Most of them stand for a header of the single request.
+ */
 public enum BatchField {
     OP("op", "", "get", "put", "patch", "touch", "delete"),
     KEY("key", "", "get", "put", "patch", "touch", "delete"),

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and checks the body of a batch (docs/API.md). It reads a slice at a time, so that the loop can serve other
- * requests in between. For one request, on one loop.
+ * Reads and checks the body of a batch (docs/reference/API.md). It reads a slice at a time, so that the loop can serve
+ * other requests in between. For one request, on one loop.
  */
 final class BatchReader {
     private static final JsonFactory JSON = new JsonFactory();

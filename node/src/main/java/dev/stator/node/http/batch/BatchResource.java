@@ -17,7 +17,10 @@ import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** {@code /v1/batch} (docs/API.md): checks the headers of a batch, and starts its {@link BatchRun}. Any thread. */
+/**
+ * {@code /v1/batch} (docs/reference/API.md): checks the headers of a batch, and starts its {@link BatchRun}. Any
+ * thread.
+ */
 public final class BatchResource {
     static final int OPERATIONS_MAX = 1_000;
     static final int VERSION_BYTES_MAX = 8 << 20;

@@ -34,8 +34,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * {@code /v1/keys} (docs/API.md): translates a request for a page of keys, and its outcome. A cursor is the {@link
- * OpaqueText} of the list's hash and the place behind which the next page begins. Any thread.
+ * {@code /v1/keys} (docs/reference/API.md): translates a request for a page of keys, and its outcome. A cursor is the
+ * {@link OpaqueText} of the list's hash and the place behind which the next page begins. Any thread.
  */
 public final class KeyListResource {
     /** The type of the answer, and other names that clients have for it. */
@@ -127,7 +127,7 @@ public final class KeyListResource {
         return prefix.map(key -> WriteIdentity.hash(key.bytes())).orElse(0L) ^ ofSegment;
     }
 
-    /** Writes keys as JSON Lines (docs/API.md). One page. */
+    /** Writes keys as JSON Lines (docs/reference/API.md). One page. */
     private static final class KeyLines {
 
         private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();

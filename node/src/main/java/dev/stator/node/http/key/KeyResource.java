@@ -37,8 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The resource {@code /v1/keys/{key}} (docs/API.md), where a get or a write enters a node. {@code Router} calls it with
- * a whole request. It passes that to the {@link Gateway}, and turns the outcome into the answer. Any thread.
+ * The resource {@code /v1/keys/{key}} (docs/reference/API.md), where a get or a write enters a node. {@code Router}
+ * calls it with a whole request. It passes that to the {@link Gateway}, and turns the outcome into the answer. Any
+ * thread.
  */
 public final class KeyResource {
     private static final Logger log = LoggerFactory.getLogger(KeyResource.class);

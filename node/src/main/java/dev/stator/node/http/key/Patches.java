@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Optional;
 
-/** What sets a patch apart from a put in HTTP: its two formats, and its refusals (docs/API.md). */
+/** What sets a patch apart from a put in HTTP: its two formats, and its refusals (docs/reference/API.md). */
 final class Patches {
     /** The operation and the bytes of the write that a patch becomes. */
     record Content(Operation operation, byte[] bytes) {}

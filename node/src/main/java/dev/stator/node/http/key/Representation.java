@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answer to a get (docs/API.md): one version as raw bytes, several as JSON or multipart, none as a 404. */
+/**
+ * The answer to a get (docs/reference/API.md): one version as raw bytes, several as JSON or multipart, none as a 404.
+ */
 final class Representation {
     private static final String MULTIPART = "multipart/mixed";
     private static final String JSON = "application/json";

@@ -14,7 +14,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.OptionalLong;
 
-/** Turns the outcome of a write into its answer (docs/API.md). */
+/** Turns the outcome of a write into its answer (docs/reference/API.md). */
 final class WriteAnswers {
     private final ContextToken tokens;
 

@@ -32,7 +32,10 @@ public record RocksOptions(
         long groupBytesMax,
         Duration bufferedSyncDelay,
         double stagger) {
-    /** A record of this size goes to a blob file, in a database of any size. docs/BENCHMARKS.md has the reasons. */
+    /**
+     * A record of this size goes to a blob file, in a database of any size. docs/reference/BENCHMARKS.md has the
+     * reasons.
+     */
     public static final long BLOB_BYTES_MIN = 2048;
 
     private static final long MIB = 1024 * 1024;

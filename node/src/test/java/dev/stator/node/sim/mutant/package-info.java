@@ -1,6 +1,6 @@
 /**
  * Mutants are deliberate mistakes in the code of the node, one at a time. They show that the simulator notices each of
- * them (docs/TESTING.md).
+ * them (docs/internals/TESTING.md).
  *
  * <p>A {@link dev.stator.testkit.mutant.Mutant} changes the text of {@code src/main/java}; {@link
  * dev.stator.node.sim.mutant.Mutants} lists them all. {@link dev.stator.testkit.mutant.MutantCompiler} compiles the

@@ -10,6 +10,7 @@ import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
@@ -30,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which pods may be absent (docs/DRAINS.md). An eviction may destroy the pod's disk, so none may take a second
- * owner from a partition, or the last copy of a write.
+ * Decides which pods may be absent (docs/operate/DRAINS.md). An eviction may destroy the pod's disk, so none may take a
+ * second owner from a partition, or the last copy of a write.
  *
  * <ol>
  *   <li>A store is whole if no owner has an {@link Impairment}, and no node holds hints that a write rests on. Then any
@@ -130,7 +131,7 @@ public final class Absences {
     /** @param tolerated impaired members that the caller does not wait for */
     public Optional<Hold> holdExcept(Collection<String> tolerated) {
         if (!isRingKnown()) {
-            return Optional.of(Hold.waiting("RingNotPublished", "the operator has no current ring yet"));
+            return Optional.of(Hold.waiting(Reason.RingNotPublished, "the operator has no current ring yet"));
         }
         List<String> awaited = impaired.keySet().stream()
                 .filter(node -> !tolerated.contains(node) && (owned.isOwner(node) || mayHoldHints(node)))
@@ -144,7 +145,8 @@ public final class Absences {
         return hintHolders.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Hold.waiting(
-                        "HintsKept", Obstacles.listed(hintHolders) + " must deliver hints that too few owners have"));
+                        Reason.HintsKept,
+                        Obstacles.listed(hintHolders) + " must deliver hints that too few owners have"));
     }
 
     private boolean isRingKnown() {

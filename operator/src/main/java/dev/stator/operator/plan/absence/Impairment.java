@@ -1,23 +1,25 @@
 package dev.stator.operator.plan.absence;
 
+import dev.stator.operator.plan.model.Reason;
+
 /** Why a member does not count as an owner of its partitions. A member has the first that applies. */
 public enum Impairment {
-    QUARANTINED("StoreInDoubt", "is quarantined"),
-    NOT_READY("PodNotReady", "is not ready"),
-    CUT_OFF("NodesCutOff", "is cut off from its peers"),
-    SILENT("NodesSilent", "does not answer the operator"),
-    REFILLING("ReplacingDisk", "has lost its disk, whose replicas are being copied again");
+    QUARANTINED(Reason.StoreInDoubt, "is quarantined"),
+    NOT_READY(Reason.PodNotReady, "is not ready"),
+    CUT_OFF(Reason.NodesCutOff, "is cut off from its peers"),
+    SILENT(Reason.NodesSilent, "does not answer the operator"),
+    REFILLING(Reason.ReplacingDisk, "has lost its disk, whose replicas are being copied again");
 
-    private final String reason;
+    private final Reason reason;
     private final String predicate;
 
-    Impairment(String reason, String predicate) {
+    Impairment(Reason reason, String predicate) {
         this.reason = reason;
         this.predicate = predicate;
     }
 
     /** Returns the reason of conditions. */
-    public String reason() {
+    public Reason reason() {
         return reason;
     }
 

@@ -6,8 +6,11 @@ import dev.stator.operator.api.BackupStatus.Success;
 import dev.stator.operator.api.JobFailure;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param trouble why the CronJob is not as declared, or its pods will not start
  */
 public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, Optional<Hold> trouble) {
-    private static final String CONDITION = "BackedUp";
-    private static final String FAILED = "BackupFailed";
+    private static final ConditionType CONDITION = ConditionType.BackedUp;
 
     /** A backup is overdue this long after its time in the schedule, plus twice the longest recent duration. */
     private static final Duration DELAY_MAX = Duration.ofHours(1);
@@ -68,22 +70,21 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
                 .map(BackupStatus::lastFailure)
                 .map(BackupReport::sentence)
                 .filter(sentence -> !told.equals(Optional.of(sentence)))
-                .ifPresent(sentence -> events.add(StoreEvent.warning(FAILED, sentence)));
+                .ifPresent(sentence -> events.add(StoreEvent.warning(Reason.BackupFailed, sentence)));
         of(after)
                 .map(BackupStatus::lastSuccess)
                 .filter(success -> !of(before).map(BackupStatus::lastSuccess).equals(Optional.of(success)))
                 .ifPresent(success -> events.add(
                         success.warning() == null
-                                ? StoreEvent.normal("BackupSucceeded", sentence(success))
-                                : StoreEvent.warning("BackupWarning", sentence(success))));
+                                ? StoreEvent.normal(Reason.BackupSucceeded, sentence(success))
+                                : StoreEvent.warning(EventReason.BackupWarning, sentence(success))));
         Optional<String> reason = Optional.ofNullable(before)
                 .flatMap(old -> ConditionValue.find(old.conditions(), CONDITION))
                 .map(old -> old.getReason());
         ConditionValue.find(after.conditions(), CONDITION)
-                .filter(now ->
-                        now.getStatus().equals("False") && !now.getReason().equals(FAILED))
+                .filter(now -> now.getStatus().equals("False") && !Reason.BackupFailed.isOf(now))
                 .filter(now -> !reason.equals(Optional.of(now.getReason())))
-                .ifPresent(now -> events.add(StoreEvent.warning(now.getReason(), now.getMessage())));
+                .ifPresent(now -> events.add(StoreEvent.warning(now)));
         return events;
     }
 
@@ -149,15 +150,15 @@ public record BackupReport(Backup spec, List<JobRun> runs, Optional<Hold> rest, 
         if (trouble.isPresent()) {
             return ConditionValue.no(trouble.get());
         } else if (current.isPresent()) {
-            return ConditionValue.no(FAILED, sentence(current.get()));
+            return ConditionValue.no(Reason.BackupFailed, sentence(current.get()));
         } else if (missed.isPresent()) {
-            return ConditionValue.no("BackupOverdue", "a backup should have succeeded by " + missed.get());
+            return ConditionValue.no(Reason.BackupOverdue, "a backup should have succeeded by " + missed.get());
         } else if (rest.isPresent()) {
             return ConditionValue.unknown(rest.get());
         } else if (success.isPresent()) {
-            return ConditionValue.yes("BackupSucceeded", sentence(success.get()));
+            return ConditionValue.yes(Reason.BackupSucceeded, sentence(success.get()));
         } else {
-            return ConditionValue.unknown("NoBackupYet", "no backup has finished yet");
+            return ConditionValue.unknown(Reason.NoBackupYet, "no backup has finished yet");
         }
     }
 

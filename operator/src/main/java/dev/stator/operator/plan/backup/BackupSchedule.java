@@ -6,6 +6,7 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import dev.stator.operator.api.Backup;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -109,7 +110,7 @@ public final class BackupSchedule {
 
     private static Hold invalid(Backup backup, String why) {
         return Hold.stuck(
-                "ScheduleInvalid",
+                Reason.ScheduleInvalid,
                 "spec.backup.schedule '" + backup.schedule() + "' in time zone " + backup.timeZone()
                         + " cannot be used: " + why);
     }

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan.backup;
 
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.StoreEvent;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public sealed interface JobStep {
             return Optional.of(String.join(", ", sidecars))
                     .filter(names -> !names.isEmpty())
                     .map(names -> StoreEvent.warning(
-                            "SidecarStopped",
+                            EventReason.SidecarStopped,
                             "the command of Job " + run.name() + " has succeeded, but " + names + " kept running, so"
                                     + " the operator deletes the pods; they keep their logs if the sidecar is an init"
                                     + " container with restartPolicy Always"));

@@ -4,8 +4,11 @@ import dev.stator.operator.api.JobFailure;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.RestoreStatus;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param trouble why the Job cannot be read or created
  */
 public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job, Optional<Hold> trouble) {
-    public static final String RESTORING = "Restoring";
-    public static final String FAILED = "RestoreFailed";
 
     private static final String SUCCEEDED = "Succeeded";
     private static final String SKIPPED = "Skipped";
@@ -47,19 +48,20 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
         Optional<JobFailure> last = failure.or(() -> of(store.getStatus()).map(RestoreStatus::lastFailure));
         Hold hold = trouble.or(() -> failure.map(cause -> failed(what, cause)))
                 .orElse(Hold.waiting(
-                        RESTORING,
+                        Reason.Restoring,
                         run.map(found -> "Job " + found.name() + " restores " + what)
                                 .orElse("when all nodes are serving, a Job restores " + what)));
         String state = hold.isWarning() ? "Failed" : run.isPresent() ? "Running" : "Waiting";
         KeyValueStoreStatus held = status.with(new RestoreStatus(state, hold.message(), null, last.orElse(null)));
-        boolean isOtherwiseReady = ConditionValue.find(status.conditions(), "Ready")
+        boolean isOtherwiseReady = ConditionValue.find(status.conditions(), ConditionType.Ready)
                 .filter(ready -> ready.getStatus().equals("True"))
                 .isPresent();
         if (!isOtherwiseReady) {
             return held; // the nodes come first, since the restore needs them
         }
         ConditionValue progress = hold.isWarning() ? ConditionValue.no(hold) : ConditionValue.yes(hold);
-        return held.with(ConditionValue.no(hold).as("Ready", store, now)).with(progress.as("Progressing", store, now));
+        return held.with(ConditionValue.no(hold).as(ConditionType.Ready, store, now))
+                .with(progress.as(ConditionType.Progressing, store, now));
     }
 
     /** Describes the end of a restore. Its start and its failures are events of Ready. */
@@ -69,20 +71,22 @@ public record RestoreReport(Optional<RestoreRecord> record, Optional<JobRun> job
                 .filter(now ->
                         !now.state().equals(was) && List.of(SUCCEEDED, SKIPPED).contains(now.state()))
                 .map(now -> now.state().equals(SUCCEEDED)
-                        ? StoreEvent.normal("RestoreSucceeded", now.message())
-                        : StoreEvent.warning("RestoreSkipped", now.message()))
+                        ? StoreEvent.normal(EventReason.RestoreSucceeded, now.message())
+                        : StoreEvent.warning(EventReason.RestoreSkipped, now.message()))
                 .toList();
     }
 
     public static StoreEvent givenUp(RestoreRecord record) {
         return StoreEvent.warning(
-                "RestoreGivenUp", "spec.restoreFrom is removed, so the store may lack keys of " + record.description());
+                EventReason.RestoreGivenUp,
+                "spec.restoreFrom is removed, so the store may lack keys of " + record.description());
     }
 
     private static Hold failed(String what, JobFailure cause) {
         String field = cause.message().contains("--name") ? " (spec.restoreFrom.backup sets --name)" : "";
         return Hold.stuck(
-                FAILED, "the restore of " + what + " has failed, and is tried again: " + cause.message() + field);
+                Reason.RestoreFailed,
+                "the restore of " + what + " has failed, and is tried again: " + cause.message() + field);
     }
 
     private static Optional<RestoreStatus> of(@Nullable KeyValueStoreStatus status) {

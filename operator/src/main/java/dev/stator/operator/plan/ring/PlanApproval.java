@@ -6,6 +6,7 @@ import dev.stator.operator.api.RebalanceMode;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +29,6 @@ import java.util.stream.Stream;
 public record PlanApproval(String plan, Optional<String> given, boolean isManual, boolean isChange) {
     /** The annotation on the resource that approves a plan. */
     public static final String ANNOTATION = "stator.dev/approve-plan";
-
-    /** The reason of conditions and events while a plan waits for a person. */
-    public static final String NEEDED = "ApprovalNeeded";
 
     private static final int ID_CHARS = 8;
 
@@ -89,7 +87,7 @@ public record PlanApproval(String plan, Optional<String> given, boolean isManual
     /** Returns what the wait is for, with the command that ends it. */
     Hold hold(String store, int moves, int replicas) {
         return Hold.waiting(
-                NEEDED,
+                Reason.ApprovalNeeded,
                 "plan " + plan + " moves " + moves + " of " + replicas
                         + " replicas and waits for your approval: kubectl annotate kvs " + store + " " + ANNOTATION
                         + "=" + plan + " --overwrite");

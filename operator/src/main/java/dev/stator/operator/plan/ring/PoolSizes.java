@@ -3,6 +3,7 @@ package dev.stator.operator.plan.ring;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
@@ -69,7 +70,7 @@ public final class PoolSizes {
         return missing.entrySet().stream()
                 .findFirst()
                 .map(pool -> Hold.stuck(
-                        "PoolMissing",
+                        Reason.PoolMissing,
                         "the ring has members in pool " + pool.getKey()
                                 + ", which has no StatefulSet: add that pool with " + pool.getValue()
                                 + " replicas to spec.nodePools, so that its nodes start on their retained volumes"));

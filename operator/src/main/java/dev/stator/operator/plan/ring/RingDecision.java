@@ -7,6 +7,7 @@ import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Member;
@@ -101,7 +102,7 @@ public sealed interface RingDecision {
             return held.isPresent()
                     ? takeOver(store, seen, held.get(), endpoints)
                     : new Wait(Hold.waiting(
-                            "RingNotRead",
+                            Reason.RingNotRead,
                             "nodes hold a ring of epoch " + highest + " that the operator has not read yet"));
         }
         if (seen.ring().filter(ring -> isOfAnotherNamespace(ring, endpoints)).isPresent()) {
@@ -137,21 +138,21 @@ public sealed interface RingDecision {
             NodeReport report = entry.getValue();
             if (!report.clusterId().equals(seen.clusterId())) {
                 return Optional.of(Hold.stuck(
-                        "ForeignNode",
+                        Reason.ForeignNode,
                         "node " + entry.getKey() + " has cluster ID " + report.clusterId() + ", but this store has "
                                 + seen.clusterId()));
             }
             String other = nodes.put(report.diskId(), entry.getKey());
             if (other != null) {
                 return Optional.of(Hold.stuck(
-                        "StoreTwice",
+                        Reason.StoreTwice,
                         other + " and " + entry.getKey() + " have the same disk ID " + report.diskId()
                                 + ": one disk is a copy of the other"));
             }
             NodeReport twin = epochs.putIfAbsent(report.epoch(), report);
             if (twin != null && !twin.ringHash().equals(report.ringHash())) {
                 return Optional.of(Hold.stuck(
-                        "RingConflict",
+                        Reason.RingConflict,
                         "two nodes hold different rings of epoch " + report.epoch() + ": " + nodes.get(twin.diskId())
                                 + " and " + entry.getKey()));
             }
@@ -171,7 +172,7 @@ public sealed interface RingDecision {
                 || ring.factor() != store.getSpec().replication().factor()
                 || ring.partitions() != store.getSpec().partitions()) {
             return new Wait(Hold.stuck(
-                    "RetainedVolumesMismatch",
+                    Reason.RetainedVolumesMismatch,
                     "nodes hold a ring with factor " + ring.factor() + " and " + ring.partitions() + " partitions"));
         }
         List<Member> members = new ArrayList<>();
@@ -182,8 +183,8 @@ public sealed interface RingDecision {
             }
             NodeReport report = seen.reports().get(member.name());
             if (report == null) {
-                return new Wait(
-                        Hold.waiting("StoresNotReported", "waiting for " + member.name() + " to report its disk ID"));
+                return new Wait(Hold.waiting(
+                        Reason.StoresNotReported, "waiting for " + member.name() + " to report its disk ID"));
             }
             members.add(new Member(
                     member.id(),
@@ -213,7 +214,7 @@ public sealed interface RingDecision {
         }
         if (!silent.isEmpty()) {
             return new Wait(Hold.waiting(
-                    "StoresNotReported", "waiting for " + Obstacles.listed(silent) + " to report its disk ID"));
+                    Reason.StoresNotReported, "waiting for " + Obstacles.listed(silent) + " to report its disk ID"));
         }
         Optional<Hold> unheard = unheard(store, seen);
         if (unheard.isPresent()) {
@@ -236,7 +237,7 @@ public sealed interface RingDecision {
                 .filter(volume -> !seen.reports().containsKey(volume.node()))
                 .findFirst()
                 .map(volume -> Hold.stuck(
-                        "RetainedVolumesMismatch",
+                        Reason.RetainedVolumesMismatch,
                         "PersistentVolumeClaim " + volume.name()
                                 + " was retained from an earlier store of this name, and no node runs on it: "
                                 + "scale pool " + PoolSizes.poolOf(volume.node()) + " to at least "
@@ -321,7 +322,7 @@ public sealed interface RingDecision {
         return older.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Hold.waiting(
-                        "UpgradeFirst",
+                        Reason.UpgradeFirst,
                         "the change begins when all nodes run a version that can move replicas; an older one runs on "
                                 + Obstacles.listed(older)));
     }

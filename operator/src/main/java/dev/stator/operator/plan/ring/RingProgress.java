@@ -1,10 +1,10 @@
 package dev.stator.operator.plan.ring;
 
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.change.Obstacle;
 import dev.stator.ring.change.Progress;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -15,7 +15,7 @@ import java.util.Optional;
 public record RingProgress(Progress replicas, Optional<Hold> hold) {
     /** Whether a person has to approve the change before it begins. */
     public boolean isUnapproved() {
-        return hold.filter(why -> why.reason().equals(PlanApproval.NEEDED)).isPresent();
+        return hold.filter(why -> why.reason() == Reason.ApprovalNeeded).isPresent();
     }
 
     static RingProgress of(Progress replicas, List<Obstacle> obstacles) {
@@ -30,15 +30,24 @@ public record RingProgress(Progress replicas, Optional<Hold> hold) {
 
     static Hold hold(Obstacle obstacle) {
         return new Hold(
-                word(obstacle.reason()), obstacle.message(), obstacle.reason().isWarning());
+                reason(obstacle.reason()), obstacle.message(), obstacle.reason().isWarning());
     }
 
-    /** {@code STORE_SILENT} becomes "StoreSilent". */
-    private static String word(Obstacle.Reason reason) {
-        StringBuilder word = new StringBuilder();
-        for (String part : reason.name().split("_", -1)) {
-            word.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
-        }
-        return word.toString();
+    private static Reason reason(Obstacle.Reason reason) {
+        return switch (reason) {
+            case RING_IS_OLD -> Reason.RingIsOld;
+            case STORE_TWICE -> Reason.StoreTwice;
+            case DATA_LOST -> Reason.DataLost;
+            case REMOVED_STORE_RETURNED -> Reason.RemovedStoreReturned;
+            case DISK_EXCHANGED -> Reason.DiskExchanged;
+            case TOO_FEW_STORES -> Reason.TooFewStores;
+            case STORE_IN_DOUBT -> Reason.StoreInDoubt;
+            case DISK_FILLING -> Reason.DiskFilling;
+            case STORE_SILENT -> Reason.StoreSilent;
+            case STORES_NOT_REPORTED -> Reason.StoresNotReported;
+            case STORE_LEAVING -> Reason.StoreLeaving;
+            case STORE_BEHIND -> Reason.StoreBehind;
+            case MOVING -> Reason.Moving;
+        };
     }
 }

@@ -5,6 +5,7 @@ import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ public sealed interface RollbackDecision {
         return unheard.isEmpty()
                 ? new Refuse("nothing to accept: " + String.join(", ", sound))
                 : new Wait(Hold.waiting(
-                        "RollbackNotDecided",
+                        Reason.RollbackNotDecided,
                         "the annotation " + ANNOTATION + " is pending: " + String.join(", ", unheard)));
     }
 }

@@ -3,6 +3,7 @@ package dev.stator.operator.plan.status;
 import dev.stator.operator.plan.model.CertificateEnds;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
+import dev.stator.operator.plan.model.Reason;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -11,19 +12,13 @@ import java.time.Instant;
  * that something keeps the operator from renewing them.
  */
 final class CertificateCheck {
-    static final String EXPIRES_SOON = "CertificateExpiresSoon";
-    /** A store that is new has none yet. */
-    static final String NONE = "NoCertificate";
-
-    static final String OPEN = "OpenToTheInternet";
-    static final String EXPIRED = "CertificateExpired";
 
     private CertificateCheck() {}
 
     /** Says yes if clients and nodes accept the certificates now. */
     static ConditionValue of(CertificateEnds ends, Instant now) {
         if (ends.users().isEmpty()) {
-            return ConditionValue.no(NONE, "there is no server certificate yet");
+            return ConditionValue.no(Reason.NoCertificate, "there is no server certificate yet");
         }
         Instant users = ends.users().get();
         if (ends.trouble().isPresent()) {
@@ -36,12 +31,12 @@ final class CertificateCheck {
         Instant first = isOfNodes ? ends.nodes().orElseThrow() : users;
         String which = isOfNodes ? "the internode certificate" : "the server certificate";
         if (!first.isAfter(now)) {
-            return ConditionValue.no(EXPIRED, which + " expired at " + first);
+            return ConditionValue.no(Reason.CertificateExpired, which + " expired at " + first);
         }
         Duration left = Duration.between(now, first);
         if (left.compareTo(ends.warnedBefore()) < 0) {
             return ConditionValue.yes(
-                    EXPIRES_SOON,
+                    Reason.CertificateExpiresSoon,
                     which + " expires in " + left.toDays() + " days, at " + first
                             + (isOfNodes || ends.secret().isEmpty()
                                     ? ", and could not be renewed: see the operator's log"
@@ -50,12 +45,12 @@ final class CertificateCheck {
         }
         if (ends.openAddress().isPresent()) {
             return ConditionValue.yes(
-                    OPEN,
+                    Reason.OpenToTheInternet,
                     "port 8443 has no authentication, and the whole internet may reach it at "
                             + ends.openAddress().get()
                             + ": list the allowed networks in "
                             + "spec.service.loadBalancerSourceRanges, or use an internal load balancer");
         }
-        return ConditionValue.yes("CertificateValid", "the server certificate is valid until " + users);
+        return ConditionValue.yes(Reason.CertificateValid, "the server certificate is valid until " + users);
     }
 }

@@ -12,12 +12,14 @@ import dev.stator.operator.plan.RolloutDecision;
 import dev.stator.operator.plan.StoppedStore;
 import dev.stator.operator.plan.StorePlan;
 import dev.stator.operator.plan.model.CertificateEnds;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.RingHealth;
 import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.operator.plan.ring.RollbackDecision;
@@ -35,15 +37,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The conditions of a store, in the order of docs/OPERATIONS.md, each with the generation that it describes. */
+/** The conditions of a store, each with the generation that it describes. */
 public final class Conditions {
-    /** The reason of conditions while pods of an older template are replaced. */
-    static final String ROLLOUT = "RollingUpdate";
 
-    /** The reason of Degraded while the replicas of a lost disk are copied to other disks. */
-    static final String REPLACING_DISK = "ReplacingDisk";
-
-    private static final Hold NO_RING = Hold.waiting("RingNotPublished", "no ring is published yet");
+    private static final Hold NO_RING = Hold.waiting(Reason.RingNotPublished, "no ring is published yet");
     private static final double REPLICAS_ENOUGH = 10;
     private static final int NAMED_MAX = 3;
 
@@ -54,7 +51,7 @@ public final class Conditions {
 
     /** A store that served may go on serving while the operator reads and changes none of its objects. */
     private static final ConditionValue NOT_LOOKED =
-            unknown("NotLooked", "the operator neither checks nor changes this store: see Ready");
+            unknown(Reason.NotLooked, "the operator neither checks nor changes this store: see Ready");
 
     private final KeyValueStore store;
     private final Observed seen;
@@ -88,8 +85,8 @@ public final class Conditions {
         this.live = seen.ring().map(ring -> new RingHealth(ring, seen, plan.absences()::isReady));
         this.isBlind = plan.refused().isPresent()
                 && seen.ring().isEmpty()
-                && ConditionValue.find(before, "RingStable")
-                        .filter(old -> !old.getReason().equals("RingNotPublished"))
+                && ConditionValue.find(before, ConditionType.RingStable)
+                        .filter(old -> !Reason.RingNotPublished.isOf(old))
                         .isPresent();
         this.operation = RingOperation.of(store, seen, plan.ring());
         this.changes = operation.filter(change -> !change.isUnapproved());
@@ -101,7 +98,7 @@ public final class Conditions {
         this.cutOff = live.filter(health -> lacking > 0)
                 .flatMap(RingHealth::cutOff)
                 .map(who -> Hold.waiting(
-                        "NodesCutOff",
+                        Reason.NodesCutOff,
                         lacking + " partitions cannot be read or written, since " + who
                                 + ": a NetworkPolicy or a firewall may forbid port 7000 between nodes"));
     }
@@ -119,21 +116,21 @@ public final class Conditions {
             Instant now) {
         Conditions all = new Conditions(store, seen, plan, before, now);
         return List.of(
-                all.condition("Ready", all.ready()),
-                all.condition("Progressing", all.progressing()),
-                all.condition("Degraded", all.degraded()),
-                all.condition("QuorumAvailable", all.isBlind ? NOT_LOOKED : all.quorumAvailable()),
-                all.condition("RingStable", all.isBlind ? NOT_LOOKED : all.ringStable()),
-                all.condition("FullyReplicated", all.isBlind ? NOT_LOOKED : all.fullyReplicated()),
-                all.condition("HandoffDrained", all.handoffDrained()),
-                all.condition("CapacityWeightsEffective", all.weights()),
-                all.condition("QuorumOverlap", all.quorumOverlap()),
-                all.condition("PartitionsSufficient", all.partitions()),
-                all.condition("TLSServing", all.tls(certificates)),
-                all.condition("Paused", all.paused()),
-                all.condition("EvictionAllowed", all.isBlind ? NOT_LOOKED : all.evictions()),
-                all.condition("SpreadOverZones", all.isBlind ? NOT_LOOKED : all.zones()),
-                all.condition("SizeSupported", all.size()));
+                all.condition(ConditionType.Ready, all.ready()),
+                all.condition(ConditionType.Progressing, all.progressing()),
+                all.condition(ConditionType.Degraded, all.degraded()),
+                all.condition(ConditionType.QuorumAvailable, all.isBlind ? NOT_LOOKED : all.quorumAvailable()),
+                all.condition(ConditionType.RingStable, all.isBlind ? NOT_LOOKED : all.ringStable()),
+                all.condition(ConditionType.FullyReplicated, all.isBlind ? NOT_LOOKED : all.fullyReplicated()),
+                all.condition(ConditionType.HandoffDrained, all.handoffDrained()),
+                all.condition(ConditionType.CapacityWeightsEffective, all.weights()),
+                all.condition(ConditionType.QuorumOverlap, all.quorumOverlap()),
+                all.condition(ConditionType.PartitionsSufficient, all.partitions()),
+                all.condition(ConditionType.TLSServing, all.tls(certificates)),
+                all.condition(ConditionType.Paused, all.paused()),
+                all.condition(ConditionType.EvictionAllowed, all.isBlind ? NOT_LOOKED : all.evictions()),
+                all.condition(ConditionType.SpreadOverZones, all.isBlind ? NOT_LOOKED : all.zones()),
+                all.condition(ConditionType.SizeSupported, all.size()));
     }
 
     /** Returns how far the change of the ring is, and why Kubernetes does not start nodes that it needs. */
@@ -156,10 +153,10 @@ public final class Conditions {
                     .flatMap(pod -> pod.trouble().stream().map(text -> "; " + pod.name() + ": " + text))
                     .findFirst()
                     .orElse("");
-            return no(ringHold.map(Hold::reason).orElse("RingNotPublished"), why + trouble + nodes.refusal());
+            return no(ringHold.map(Hold::reason).orElse(Reason.RingNotPublished), why + trouble + nodes.refusal());
         } else if (nodes.isOwnerMissing()
                 || operation.isEmpty() && !nodes.notReady().isEmpty()) {
-            return no("NodesNotReady", nodes.message());
+            return no(Reason.NodesNotReady, nodes.message());
         } else if (cutOff.isPresent()) {
             return no(cutOff.get());
         } else if (!plan.absences().outOfService().isEmpty()) {
@@ -168,53 +165,54 @@ public final class Conditions {
             return no(operation.get().reason(), change(operation.get()));
         } else if (plan.ring() instanceof RingDecision.Send send) {
             return no(
-                    "RingNotHeard", "these nodes do not have the newest ring yet: " + String.join(", ", send.nodes()));
+                    Reason.RingNotHeard,
+                    "these nodes do not have the newest ring yet: " + String.join(", ", send.nodes()));
         } else if (ringHold.isPresent()) {
             return no(ringHold.get());
         } else if (plan.rollout().unfinished().isPresent() && !(plan.rollout() instanceof RolloutDecision.Later)) {
             String paused = store.getSpec().paused() ? "spec.paused is true; " : "";
-            return no(ROLLOUT, paused + plan.rollout().unfinished().get());
+            return no(Reason.RollingUpdate, paused + plan.rollout().unfinished().get());
         } else if (!nodes.ending().isEmpty()) {
-            return no(RingOperation.SCALING, nodes.endingMessage());
+            return no(Reason.Scaling, nodes.endingMessage());
         } else {
-            return yes("Serving", "all " + nodes.all() + " nodes are serving");
+            return yes(Reason.Serving, "all " + nodes.all() + " nodes are serving");
         }
     }
 
     private ConditionValue progressing() {
         Optional<Hold> stuck = plan.stuck();
         if (store.getSpec().paused()) {
-            return no("Paused", "spec.paused is true");
+            return no(Reason.Paused, "spec.paused is true");
         } else if (stuck.isPresent()) {
             return no(stuck.get());
         } else if (stop.isPresent()) {
-            return stop.get().reason().equals(StoppedStore.STOPPED) ? no(stop.get()) : yes(stop.get());
+            return stop.get().reason() == Reason.Stopped ? no(stop.get()) : yes(stop.get());
         } else if (operation.isPresent()) {
             return yes(operation.get().reason(), change(operation.get()));
         } else if (plan.rollout() instanceof RolloutDecision.Later later
                 && later.hold().isWarning()) {
             return no(later.hold());
         } else if (plan.rollout().unfinished().isPresent()) {
-            return yes(ROLLOUT, plan.rollout().unfinished().get());
+            return yes(Reason.RollingUpdate, plan.rollout().unfinished().get());
         } else if (plan.rollback() instanceof RollbackDecision.Wait wait) {
             return yes(wait.hold());
         } else if (plan.ring() instanceof RingDecision.Wait wait) {
             return yes(wait.hold());
         } else if (!nodes.notReady().isEmpty()) {
-            return yes("NodesNotReady", nodes.message());
+            return yes(Reason.NodesNotReady, nodes.message());
         } else if (!nodes.ending().isEmpty()) {
-            return yes(RingOperation.SCALING, nodes.endingMessage());
+            return yes(Reason.Scaling, nodes.endingMessage());
         } else if (plan.growth().hold().isPresent()) {
             return no(plan.growth().hold().get());
         } else if (!plan.growth().growing().isEmpty()) {
             return yes(
-                    "VolumesGrow",
+                    Reason.VolumesGrow,
                     "the storage provider is expanding "
                             + Obstacles.listed(plan.growth().growing()));
         } else if (!plan.isAtRest()) {
-            return yes("Working", "a change is in progress");
+            return yes(Reason.Working, "a change is in progress");
         } else {
-            return otherStorageClass().orElse(no("AtRest", "the store matches its spec"));
+            return otherStorageClass().orElse(no(Reason.AtRest, "the store matches its spec"));
         }
     }
 
@@ -232,9 +230,9 @@ public final class Conditions {
                 .map(volume -> volume.name() + " (" + volume.storageClass().orElse("none") + ")")
                 .toList();
         return Optional.of(no(
-                        "OtherStorageClass",
+                        Reason.OtherStorageClass,
                         "these volumes keep another StorageClass than their pool names: " + Obstacles.listed(others)
-                                + "; to change it, see \"Move to a new pool\" in docs/DRAINS.md"))
+                                + "; to change it, see \"Move to a new pool\" in docs/operate/DRAINS.md"))
                 .filter(any -> !others.isEmpty());
     }
 
@@ -257,12 +255,12 @@ public final class Conditions {
                 || seen.ring().isPresent()
                         && operation.isEmpty()
                         && !nodes.notReady().isEmpty()) {
-            return yes("NodesNotReady", nodes.message());
+            return yes(Reason.NodesNotReady, nodes.message());
         } else if (unreachable.isPresent()) {
             return yes(unreachable.get());
         } else if (!lost.isEmpty()) {
             return yes(
-                    REPLACING_DISK,
+                    Reason.ReplacingDisk,
                     "some partitions lack a replica until the lost disk of " + Obstacles.listed(lost)
                             + " is replaced"
                             + operation.map(change -> ": " + change.message()).orElse(""));
@@ -272,16 +270,16 @@ public final class Conditions {
             return yes(plan.growth().hold().get());
         } else if (sharing > 0) {
             return no(
-                    "OwnersShareHost",
+                    Reason.OwnersShareHost,
                     sharing + " partitions have two or more replicas on one host, so one "
                             + "host failure loses several replicas");
         } else if (store.getSpec().lacksLaterSettings()) {
             return no(
-                    "OldDefinition",
+                    Reason.OldDefinition,
                     "the KeyValueStore CRD is older than this operator, so Kubernetes drops fields "
                             + "that it does not know: apply the CRD of this version");
         } else {
-            return no("NothingWrong", "no node is missing");
+            return no(Reason.NothingWrong, "no node is missing");
         }
     }
 
@@ -301,13 +299,13 @@ public final class Conditions {
             return no(NO_RING);
         }
         if (lacking == 0) {
-            return yes("EnoughOwners", "every partition can be read and written");
+            return yes(Reason.EnoughOwners, "every partition can be read and written");
         } else if (stop.isPresent()) {
             return no(stop.get());
         } else if (cutOff.isPresent()) {
             return no(cutOff.get());
         } else {
-            return no("TooFewOwners", lacking + " partitions have too few ready owners");
+            return no(Reason.TooFewOwners, lacking + " partitions have too few ready owners");
         }
     }
 
@@ -316,7 +314,7 @@ public final class Conditions {
         if (change.isPresent()) {
             return no(change.get());
         } else {
-            return yes("Stable", "epoch " + seen.ring().get().epoch() + ", no partition is moving");
+            return yes(Reason.Stable, "epoch " + seen.ring().get().epoch() + ", no partition is moving");
         }
     }
 
@@ -331,7 +329,7 @@ public final class Conditions {
         long moving = live.map(RingHealth::moving).orElse(0L);
         if (moving > 0) {
             String rest = stop.isPresent() ? "; the moves resume when the store is started" : "";
-            return Optional.of(Hold.waiting("Moving", moving + " partitions are moving" + rest));
+            return Optional.of(Hold.waiting(Reason.Moving, moving + " partitions are moving" + rest));
         }
         return plan.ring() instanceof RingDecision.Wait wait ? Optional.of(wait.hold()) : Optional.empty();
     }
@@ -382,7 +380,7 @@ public final class Conditions {
                         .isEmpty())
                 .toList();
         if (hinted > 0) {
-            return no("HintsKept", "nodes hold " + hinted + " bytes of hints for other nodes");
+            return no(Reason.HintsKept, "nodes hold " + hinted + " bytes of hints for other nodes");
         } else if (isBlind) {
             return NOT_LOOKED;
         } else if (stop.isPresent()) {
@@ -390,9 +388,9 @@ public final class Conditions {
         } else if (seen.ring().isEmpty()) {
             return unknown(NO_RING);
         } else if (silent.isEmpty()) {
-            return yes("NoHints", "no node holds hints");
+            return yes(Reason.NoHints, "no node holds hints");
         } else {
-            return unknown("NotReported", Obstacles.listed(silent) + " has not reported its hints");
+            return unknown(Reason.NotReported, Obstacles.listed(silent) + " has not reported its hints");
         }
     }
 
@@ -401,10 +399,10 @@ public final class Conditions {
         if (live.isEmpty()) {
             return unknown(NO_RING);
         } else if (capped.isEmpty()) {
-            return yes("ByWeight", "every node's share of the data matches its weight");
+            return yes(Reason.ByWeight, "every node's share of the data matches its weight");
         } else {
             return no(
-                    "Capped",
+                    Reason.Capped,
                     "shares differ from weights, since replicas of a key go to different nodes, "
                             + "hosts and, if there are enough, zones: "
                             + String.join(", ", capped.subList(0, Math.min(NAMED_MAX, capped.size()))));
@@ -416,12 +414,12 @@ public final class Conditions {
         int sum = replication.readQuorum() + replication.writeQuorum();
         if (sum > replication.factor()) {
             return yes(
-                    "Overlap",
+                    Reason.Overlap,
                     "R + W > N: read and write quorums overlap, except for sloppy "
                             + "writes while an owner is unreachable");
         } else {
             return no(
-                    "NoOverlap",
+                    Reason.NoOverlap,
                     "R + W = " + sum + " is not more than N = " + replication.factor()
                             + ": a read may miss writes that were acknowledged a moment ago");
         }
@@ -433,10 +431,10 @@ public final class Conditions {
                         * store.getSpec().replication().factor()
                         / Math.max(1, nodes.all()));
         if (fewest >= REPLICAS_ENOUGH) {
-            return yes("Enough", "%.0f partitions or more per node".formatted(Math.floor(fewest)));
+            return yes(Reason.Enough, "%.0f partitions or more per node".formatted(Math.floor(fewest)));
         } else {
             return no(
-                    "TooFew",
+                    Reason.TooFew,
                     "a node should hold %.1f partitions: too few to divide load evenly; spec.partitions is immutable"
                             .formatted(fewest));
         }
@@ -449,11 +447,11 @@ public final class Conditions {
         int replicas =
                 store.getSpec().partitions() * store.getSpec().replication().factor();
         return pods <= NODES_SUPPORTED && replicas <= REPLICAS_SUPPORTED
-                ? yes("Supported", "the store is within the supported size")
+                ? yes(Reason.Supported, "the store is within the supported size")
                 : no(
-                        "TooLarge",
+                        Reason.TooLarge,
                         ("the store has %d nodes and %d replicas of partitions, and at most %d and %d are supported:"
-                                        + " the operator may need more memory (docs/SIZING.md, Large stores)")
+                                        + " the operator may need more memory (docs/operate/LARGE-STORES.md)")
                                 .formatted(pods, replicas, NODES_SUPPORTED, REPLICAS_SUPPORTED));
     }
 
@@ -463,21 +461,21 @@ public final class Conditions {
 
     private ConditionValue paused() {
         if (store.getSpec().paused()) {
-            return yes("Paused", "spec.paused is true: the operator reports status, but changes nothing");
+            return yes(Reason.Paused, "spec.paused is true: the operator reports status, but changes nothing");
         } else {
-            return no("NotPaused", "the operator reconciles the store");
+            return no(Reason.NotPaused, "the operator reconciles the store");
         }
     }
 
-    private Condition condition(String type, ConditionValue finding) {
+    private Condition condition(ConditionType type, ConditionValue finding) {
         String since = ConditionValue.find(before, type)
                 .filter(old -> old.getStatus().equals(finding.status()))
                 .map(Condition::getLastTransitionTime)
                 .orElse(now.truncatedTo(ChronoUnit.SECONDS).toString());
         return new ConditionBuilder()
-                .withType(type)
+                .withType(type.name())
                 .withStatus(finding.status())
-                .withReason(finding.reason())
+                .withReason(finding.reason().name())
                 .withMessage(finding.message())
                 .withObservedGeneration(store.getMetadata().getGeneration())
                 .withLastTransitionTime(since)

@@ -7,6 +7,7 @@ import dev.stator.operator.plan.model.Budget;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.change.Obstacles;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +22,15 @@ final class Evictions {
         Optional<Hold> hold = LeavingVolumes.hold(seen).or(plan.absences()::hold);
         Budget budget = isPaused ? seen.budget().budget() : plan.budget(seen);
         if (hold.isEmpty() && budget.isOpen()) {
-            return ConditionValue.yes("StoreWhole", "any one pod may be evicted");
+            return ConditionValue.yes(Reason.StoreWhole, "any one pod may be evicted");
         } else if (isPaused) {
             return ConditionValue.no(
-                    "Paused",
+                    Reason.Paused,
                     "the budget stays as it is while spec.paused is true"
                             + hold.map(why -> "; do not drain, since " + why.message())
                                     .orElse(""));
         } else if (hold.isEmpty()) {
-            return ConditionValue.no(Conditions.ROLLOUT, "evictions wait for the pods that are being restarted");
+            return ConditionValue.no(Reason.RollingUpdate, "evictions wait for the pods that are being restarted");
         }
         List<String> parts = new ArrayList<>(List.of("evictions wait, since "
                 + hold.get().message() + plan.lostDisks().advice()));

@@ -1,5 +1,6 @@
 package dev.stator.operator.plan.status;
 
+import dev.stator.operator.plan.model.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +25,7 @@ public final class FullReplication {
     }
 
     /** @param reason a word for machines; {@code message} is a sentence for people */
-    public record Verdict(Answer answer, String reason, String message) {}
+    public record Verdict(Answer answer, Reason reason, String message) {}
 
     /**
      * The report of a node; a part that the node has not reported is empty.
@@ -49,10 +50,10 @@ public final class FullReplication {
                 .or(() -> first(nodes, FullReplication::comparisons))
                 .or(() -> first(nodes, FullReplication::silence))
                 .orElseGet(() -> nodes.isEmpty()
-                        ? new Verdict(Answer.UNKNOWN, "NotReported", "no node has reported its status")
+                        ? new Verdict(Answer.UNKNOWN, Reason.NotReported, "no node has reported its status")
                         : new Verdict(
                                 Answer.YES,
-                                "CopiesEqual",
+                                Reason.CopiesEqual,
                                 "all replicas are in sync: anti-entropy has compared them, and no node holds hints"));
     }
 
@@ -61,32 +62,36 @@ public final class FullReplication {
     }
 
     private static Optional<Verdict> absence(Node node) {
-        return node.state().equals(READY) ? Optional.empty() : no("NodesNotReady", node.name() + " is " + node.state());
+        return node.state().equals(READY)
+                ? Optional.empty()
+                : no(Reason.NodesNotReady, node.name() + " is " + node.state());
     }
 
     private static Optional<Verdict> otherRing(Node node, long epoch) {
         return node.epoch().orElse(epoch) == epoch
                 ? Optional.empty()
                 : no(
-                        "RingNotHeard",
+                        Reason.RingNotHeard,
                         node.name() + " has ring epoch " + node.epoch().getAsLong() + ", not " + epoch);
     }
 
     private static Optional<Verdict> hints(Node node) {
         return node.hintedBytes().orElse(0) == 0
                 ? Optional.empty()
-                : no("HintsKept", node.name() + " holds " + node.hintedBytes().getAsLong() + " bytes of hints");
+                : no(
+                        Reason.HintsKept,
+                        node.name() + " holds " + node.hintedBytes().getAsLong() + " bytes of hints");
     }
 
     private static Optional<Verdict> comparisons(Node node) {
         return node.treePairsDue().orElse(0) == 0
                 ? Optional.empty()
                 : no(
-                        "ComparisonsDue",
+                        Reason.ComparisonsDue,
                         node.name() + " has " + node.treePairsDue().getAsLong() + " anti-entropy comparisons pending");
     }
 
-    private static Optional<Verdict> no(String reason, String message) {
+    private static Optional<Verdict> no(Reason reason, String message) {
         return Optional.of(new Verdict(Answer.NO, reason, message));
     }
 
@@ -98,6 +103,7 @@ public final class FullReplication {
                         : node.treePairsDue().isEmpty() ? "its pending anti-entropy comparisons" : "";
         return unsaid.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Verdict(Answer.UNKNOWN, "NotReported", node.name() + " has not reported " + unsaid));
+                : Optional.of(
+                        new Verdict(Answer.UNKNOWN, Reason.NotReported, node.name() + " has not reported " + unsaid));
     }
 }

@@ -5,6 +5,7 @@ import dev.stator.operator.plan.absence.Absences;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.RollbackDecision;
 import dev.stator.ring.Placement;
@@ -20,8 +21,6 @@ import java.util.Optional;
  * every write, and a quarantined node may start with an empty disk.
  */
 final class QuarantinedNodes {
-    /** Why a store is degraded whose disks are damaged or went back in time. */
-    static final String REASON = "StoreInDoubt";
 
     private QuarantinedNodes() {}
 
@@ -45,7 +44,7 @@ final class QuarantinedNodes {
                         + nodes.get(0) + " continue with the data on its disk: kubectl annotate kvs "
                         + store.getMetadata().getName() + " " + RollbackDecision.ANNOTATION + "=" + nodes.get(0);
         return Optional.of(Hold.stuck(
-                REASON,
+                Reason.StoreInDoubt,
                 Obstacles.listed(reasons) + ". " + what + ". See \"A quarantined node\" in docs/OPERATIONS.md"));
     }
 

@@ -6,12 +6,14 @@ import dev.stator.operator.api.NodeSlot;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.Observed;
-import dev.stator.operator.plan.ring.PlanApproval;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.ring.RingDecision;
 import dev.stator.operator.plan.ring.RingProgress;
 import dev.stator.ring.RingState;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -29,17 +31,15 @@ import org.jspecify.annotations.Nullable;
  * @param moved the number of replicas that have arrived with the rate and the time left, or what has to happen first
  * @param hold what the change waits for
  */
-record RingOperation(String type, String phase, @Nullable String node, String moved, Optional<Hold> hold) {
-    /** The reason of conditions while nodes join or leave. */
-    static final String SCALING = "Scaling";
+record RingOperation(String type, Reason phase, @Nullable String node, String moved, Optional<Hold> hold) {
 
     private static final String SCALE = "Scale";
     private static final String REBALANCE = "Rebalance";
     private static final String REPLACE_DISK = "ReplaceDisk";
 
     /** The reasons of conditions while such a change goes on, by its type. */
-    private static final Map<String, String> REASONS =
-            Map.of(SCALE, SCALING, REBALANCE, "Rebalancing", REPLACE_DISK, "ReplacingDisk");
+    private static final Map<String, Reason> REASONS =
+            Map.of(SCALE, Reason.Scaling, REBALANCE, Reason.Rebalancing, REPLACE_DISK, Reason.ReplacingDisk);
 
     private static final Pattern MOVED = Pattern.compile("[0-9]+ of ([0-9]+) replicas moved");
 
@@ -59,7 +59,7 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
                 progress.get().isUnapproved() && progress.get().replicas().moving() == 0;
         return Optional.of(new RingOperation(
                 type(store, seen.ring().get(), lost, before),
-                hold.map(Hold::reason).orElse("Moving"),
+                hold.map(Hold::reason).orElse(Reason.Moving),
                 lost.size() == 1 ? lost.get(0) : null,
                 all == 0 || isWaiting
                         ? hold.map(Hold::message).orElse("the ring changes")
@@ -86,12 +86,12 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
 
     /** Whether the change has not begun, since a person has to approve it. */
     boolean isUnapproved() {
-        return phase.equals(PlanApproval.NEEDED);
+        return phase == Reason.ApprovalNeeded;
     }
 
     /** Returns the reason of conditions. */
-    String reason() {
-        return isUnapproved() ? phase : REASONS.getOrDefault(type, type);
+    Reason reason() {
+        return isUnapproved() ? phase : Objects.requireNonNull(REASONS.get(type));
     }
 
     String message() {
@@ -101,7 +101,7 @@ record RingOperation(String type, String phase, @Nullable String node, String mo
     }
 
     /** Whether a condition has this reason because of a change of the ring that makes progress. */
-    static boolean isReason(String reason) {
-        return REASONS.containsValue(reason);
+    static boolean isReasonOf(Condition condition) {
+        return Reason.isAnyOf(Set.copyOf(REASONS.values()), condition);
     }
 }

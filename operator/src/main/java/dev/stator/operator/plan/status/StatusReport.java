@@ -5,13 +5,14 @@ import dev.stator.operator.api.KeyValueStoreStatus;
 import dev.stator.operator.api.NodeSlot;
 import dev.stator.operator.api.Replication;
 import dev.stator.operator.plan.RolloutDecision;
-import dev.stator.operator.plan.StoppedStore;
 import dev.stator.operator.plan.StorePlan;
 import dev.stator.operator.plan.model.CertificateEnds;
+import dev.stator.operator.plan.model.ConditionType;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.NodePod;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.RingHealth;
 import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.operator.plan.ring.RingDecision;
@@ -42,9 +43,8 @@ public final class StatusReport {
     /**
      * Why a store keeps the pods of an older operator: another store is upgraded first, and does not become healthy.
      */
-    public static final String UPGRADE_HELD = "UpgradeHeld";
-
     private static final int MEMBERS_MAX = 200;
+
     private static final Duration RESTART_MAX = Duration.ofMinutes(10);
 
     private StatusReport() {}
@@ -66,7 +66,7 @@ public final class StatusReport {
         Replication replication = store.getSpec().replication();
         Optional<RingHealth> live = seen.ring().map(ring -> new RingHealth(ring, seen, plan.absences()::isReady));
         List<Condition> conditions = Conditions.of(store, seen, plan, certificates, conditionsBefore, now);
-        Condition ready = ConditionValue.find(conditions, "Ready").orElseThrow();
+        Condition ready = ConditionValue.find(conditions, ConditionType.Ready).orElseThrow();
         return new KeyValueStoreStatus(
                 store.getMetadata().getGeneration(),
                 seen.clusterId(),
@@ -105,7 +105,7 @@ public final class StatusReport {
 
     /** Since when a store is degraded, if that is longer than the restart of a node takes. */
     public static Optional<Instant> degradedSince(List<Condition> conditions, Instant now) {
-        return ConditionValue.find(conditions, "Degraded")
+        return ConditionValue.find(conditions, ConditionType.Degraded)
                 .filter(condition -> condition.getStatus().equals("True"))
                 .map(condition -> Instant.parse(condition.getLastTransitionTime()))
                 .filter(since -> since.plus(RESTART_MAX).isBefore(now));
@@ -173,8 +173,7 @@ public final class StatusReport {
 
     private static KeyValueStoreStatus.@Nullable Operation operation(
             KeyValueStore store, Observed seen, StorePlan plan, Condition ready, Instant now) {
-        boolean isStopOrStart =
-                List.of(StoppedStore.STOPPING, StoppedStore.STARTING).contains(ready.getReason());
+        boolean isStopOrStart = Reason.Stopping.isOf(ready) || Reason.Starting.isOf(ready);
         Optional<RingOperation> ring = RingOperation.of(store, seen, plan.ring());
         if (plan.refused().isPresent()
                 || ring.isEmpty() && plan.stuck().isPresent()
@@ -187,7 +186,7 @@ public final class StatusReport {
         String node = null;
         String progress = "";
         if (isStopOrStart) {
-            type = ready.getReason().equals(StoppedStore.STOPPING) ? "Stop" : "Start";
+            type = Reason.Stopping.isOf(ready) ? "Stop" : "Start";
             phase = ready.getReason();
             progress = ready.getMessage();
         } else if (plan.rollout() instanceof RolloutDecision.Replace replace) {
@@ -197,19 +196,19 @@ public final class StatusReport {
             progress = replace.progress();
         } else if (ring.isPresent()) {
             type = ring.get().type();
-            phase = ring.get().phase();
+            phase = ring.get().phase().name();
             node = ring.get().node();
             progress = ring.get().moved();
         } else if (plan.rollout() instanceof RolloutDecision.Wait wait) {
             type = "RollingUpdate";
-            phase = wait.hold().reason();
+            phase = wait.hold().reason().name();
             progress = wait.progress();
         } else if (plan.rollout().heldBy().isPresent()) {
             type = "RollingUpdate";
-            phase = plan.rollout().heldBy().get().reason();
+            phase = plan.rollout().heldBy().get().reason().name();
             progress = plan.rollout().heldBy().get().message();
         } else if (plan.ring() instanceof RingDecision.Wait wait) {
-            phase = wait.hold().reason();
+            phase = wait.hold().reason().name();
             progress = wait.hold().message();
         } else if (plan.ring() instanceof RingDecision.Send send) {
             type = "PublishRing";
@@ -220,7 +219,7 @@ public final class StatusReport {
         } else if (!(plan.rollback() instanceof RollbackDecision.None)) {
             type = "AcceptRollback";
             if (plan.rollback() instanceof RollbackDecision.Wait wait) {
-                phase = wait.hold().reason();
+                phase = wait.hold().reason().name();
                 progress = wait.hold().message();
             }
         } else {

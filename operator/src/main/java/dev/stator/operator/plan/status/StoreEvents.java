@@ -1,12 +1,12 @@
 package dev.stator.operator.plan.status;
 
-import dev.stator.operator.plan.LeavingVolumes;
 import dev.stator.operator.plan.RolloutDecision;
 import dev.stator.operator.plan.StoppedStore;
 import dev.stator.operator.plan.VolumeGrowth;
-import dev.stator.operator.plan.backup.RestoreReport;
 import dev.stator.operator.plan.model.ConditionValue;
+import dev.stator.operator.plan.model.EventReason;
 import dev.stator.operator.plan.model.NodePod;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.ForcedRemoval;
@@ -40,16 +40,16 @@ public final class StoreEvents {
             "Degraded", "True");
 
     /** Reasons that make an event whenever the message changes: it names other nodes, or another day. */
-    private static final Set<String> GRAVE = Set.of(
-            QuarantinedNodes.REASON,
-            LeavingVolumes.REASON,
-            VolumeGrowth.CANNOT,
-            CertificateCheck.EXPIRES_SOON,
-            CertificateCheck.EXPIRED,
-            CertificateCheck.OPEN,
-            StatusReport.UPGRADE_HELD,
-            RestoreReport.FAILED,
-            PlanApproval.NEEDED);
+    private static final Set<Reason> GRAVE = Set.of(
+            Reason.StoreInDoubt,
+            Reason.VolumeLeaving,
+            Reason.VolumesCannotGrow,
+            Reason.CertificateExpiresSoon,
+            Reason.CertificateExpired,
+            Reason.OpenToTheInternet,
+            Reason.UpgradeHeld,
+            Reason.RestoreFailed,
+            Reason.ApprovalNeeded);
 
     private StoreEvents() {}
 
@@ -59,7 +59,7 @@ public final class StoreEvents {
             return RingEvents.of(before.get(), publish.ring());
         }
         return List.of(StoreEvent.normal(
-                "RingPublished",
+                EventReason.RingPublished,
                 "epoch " + publish.ring().epoch() + ": " + publish.ring().partitions() + " partitions, "
                         + publish.ring().factor() + " replicas each, on "
                         + publish.ring().members().size() + " nodes; " + publish.story()));
@@ -68,7 +68,7 @@ public final class StoreEvents {
     public static StoreEvent replaced(RolloutDecision.Replace replace) {
         List<String> pods = replace.pods().stream().map(NodePod::name).toList();
         return StoreEvent.normal(
-                "ReplacingPod",
+                EventReason.ReplacingPod,
                 (pods.size() == 1
                                 ? "pod " + pods.get(0) + " is replaced by one"
                                 : "pods " + Obstacles.listed(pods) + " are replaced by ones")
@@ -78,7 +78,7 @@ public final class StoreEvents {
     /** Describes a quarantined node that serves again at a person's request. */
     public static StoreEvent rollbackAccepted(String node, DiskId diskId) {
         return StoreEvent.normal(
-                "RollbackAccepted",
+                EventReason.RollbackAccepted,
                 "node " + node + " (disk ID " + diskId
                         + ") leaves quarantine with the data on its disk, as the annotation "
                         + RollbackDecision.ANNOTATION
@@ -87,7 +87,7 @@ public final class StoreEvents {
 
     public static StoreEvent removalNotDone(ForcedRemoval removal) {
         return StoreEvent.warning(
-                "StoreNotRemoved",
+                EventReason.StoreNotRemoved,
                 "no member has the disk ID " + String.join(", ", removal.unknown())
                         + ": status.members lists all disk IDs; the annotation " + ForcedRemoval.ANNOTATION
                         + " is removed");
@@ -95,7 +95,7 @@ public final class StoreEvents {
 
     public static StoreEvent planNotApproved(PlanApproval approval) {
         return StoreEvent.warning(
-                "PlanNotApproved",
+                EventReason.PlanNotApproved,
                 "the annotation " + PlanApproval.ANNOTATION + " names plan "
                         + approval.given().orElse("") + ", but plan " + approval.plan()
                         + " is waiting for approval; the annotation is removed");
@@ -103,39 +103,41 @@ public final class StoreEvents {
 
     public static StoreEvent replacingLostDisk(Volume volume) {
         return StoreEvent.warning(
-                "ReplacingLostDisk",
+                EventReason.ReplacingLostDisk,
                 "deleted PersistentVolumeClaim " + volume.name() + ", whose host is gone, as"
                         + " spec.replaceLostDisksAfter allows: " + volume.node() + " starts with an empty disk");
     }
 
     public static StoreEvent poolLeft(String pool) {
-        return StoreEvent.normal("PoolLeft", "all nodes of pool " + pool + " have left; their volumes are kept");
+        return StoreEvent.normal(
+                EventReason.PoolLeft, "all nodes of pool " + pool + " have left; their volumes are kept");
     }
 
     public static StoreEvent rollbackNotTold(String complaint) {
-        return StoreEvent.warning("RollbackNotTold", complaint + "; the operator tries again");
+        return StoreEvent.warning(EventReason.RollbackNotTold, complaint + "; the operator tries again");
     }
 
     /** @param why the nodes that do not accept, each with the reason */
     public static StoreEvent rollbackNotAccepted(String why) {
         return StoreEvent.warning(
-                "RollbackNotAccepted", why + "; the annotation " + RollbackDecision.ANNOTATION + " is removed");
+                EventReason.RollbackNotAccepted,
+                why + "; the annotation " + RollbackDecision.ANNOTATION + " is removed");
     }
 
     public static StoreEvent grown(VolumeGrowth.Growth growth) {
         return StoreEvent.normal(
-                "GrowingVolume",
+                EventReason.GrowingVolume,
                 "requested expansion of PersistentVolumeClaim " + growth.volume() + " to " + growth.size());
     }
 
     public static StoreEvent created(String kind, String name) {
-        return StoreEvent.normal("Created", "created " + kind + " " + name);
+        return StoreEvent.normal(EventReason.Created, "created " + kind + " " + name);
     }
 
     /** @param installation the namespace of the other operator */
     public static StoreEvent managedByOther(String installation) {
         return StoreEvent.warning(
-                "OtherOperator",
+                EventReason.OtherOperator,
                 "the operator in namespace " + installation
                         + " manages the stores of this namespace, so another one that watches it does nothing: "
                         + "uninstall one of them, or give them different watchNamespaces");
@@ -144,7 +146,7 @@ public final class StoreEvents {
     /** Describes a StatefulSet that gets its number of pods back, since the ring does not know the others. */
     public static StoreEvent scaledByOthers(StatefulSet set, int replicas) {
         return StoreEvent.warning(
-                "ScalingUndone",
+                EventReason.ScalingUndone,
                 "StatefulSet " + set.getMetadata().getName() + " was scaled to "
                         + set.getSpec().getReplicas() + " and is set back to " + replicas
                         + " pods: change replicas in spec.nodePools instead. New volumes are kept");
@@ -153,12 +155,13 @@ public final class StoreEvents {
     /** @param objects kind and name of each */
     public static StoreEvent tookOver(Collection<String> objects) {
         return StoreEvent.normal(
-                "ObjectsAdopted",
+                EventReason.ObjectsAdopted,
                 "the operator takes over objects of this store that had no controller: " + String.join(", ", objects));
     }
 
     public static StoreEvent adopted(String clusterId) {
-        return StoreEvent.normal("VolumesAdopted", "the store adopts the volumes retained from store " + clusterId);
+        return StoreEvent.normal(
+                EventReason.VolumesAdopted, "the store adopts the volumes retained from store " + clusterId);
     }
 
     /** Describes the changes between two lists of conditions. */
@@ -171,33 +174,33 @@ public final class StoreEvents {
                     .orElse(true);
             boolean isOtherReason = old.map(was -> !was.getReason().equals(condition.getReason()))
                     .orElse(true);
-            if (GRAVE.contains(condition.getReason()) || isWithoutItsCertificate(condition)) {
+            if (Reason.isAnyOf(GRAVE, condition) || isWithoutItsCertificate(condition)) {
                 boolean isSaid = old.filter(was -> was.getMessage().equals(condition.getMessage()))
                         .isPresent();
-                StoreEvent event = condition.getReason().equals(PlanApproval.NEEDED)
-                        ? StoreEvent.normal(condition.getReason(), condition.getMessage())
-                        : StoreEvent.warning(condition.getReason(), condition.getMessage());
+                StoreEvent event = Reason.ApprovalNeeded.isOf(condition)
+                        ? StoreEvent.normal(condition)
+                        : StoreEvent.warning(condition);
                 if (!isSaid && !events.contains(event)) { // two conditions may say the same
                     events.add(event);
                 }
             } else if (type.equals("Ready")) {
                 ready(condition, old, hasTurned, isOtherReason).ifPresent(events::add);
             } else if (type.equals("Paused") && hasTurned && (old.isPresent() || isTrue(condition))) {
-                events.add(StoreEvent.normal(isTrue(condition) ? "Paused" : "Resumed", condition.getMessage()));
+                events.add(
+                        isTrue(condition)
+                                ? StoreEvent.normal(condition)
+                                : StoreEvent.normal(EventReason.Resumed, condition.getMessage()));
             } else if (BAD.containsKey(type) && hasTurned) {
                 boolean isBad = condition.getStatus().equals(BAD.get(type));
                 boolean wasBad =
                         old.map(was -> was.getStatus().equals(BAD.get(type))).orElse(false);
-                boolean isExpected = type.equals("QuorumAvailable")
-                                && condition.getReason().equals("RingNotPublished")
-                        || StoppedStore.REASONS.contains(condition.getReason())
-                        || condition
-                                .getReason()
-                                .equals(Conditions.REPLACING_DISK); // an event was sent when the disk was removed
+                boolean isExpected = type.equals("QuorumAvailable") && Reason.RingNotPublished.isOf(condition)
+                        || Reason.isAnyOf(StoppedStore.REASONS, condition)
+                        || Reason.ReplacingDisk.isOf(condition); // an event was sent when the disk was removed
                 if (isBad && !isExpected) {
-                    events.add(StoreEvent.warning(condition.getReason(), condition.getMessage()));
+                    events.add(StoreEvent.warning(condition));
                 } else if (wasBad && !condition.getStatus().equals("Unknown")) {
-                    events.add(StoreEvent.normal(condition.getReason(), condition.getMessage()));
+                    events.add(StoreEvent.normal(condition));
                 }
             }
         }
@@ -207,44 +210,44 @@ public final class StoreEvents {
     private static boolean isWithoutItsCertificate(Condition condition) {
         return condition.getType().equals("TLSServing")
                 && condition.getStatus().equals("False")
-                && !condition.getReason().equals(CertificateCheck.NONE);
+                && !Reason.NoCertificate.isOf(condition);
     }
 
     private static Optional<StoreEvent> ready(
             Condition condition, Optional<Condition> old, boolean hasTurned, boolean isOtherReason) {
         if (isTrue(condition)) {
-            return hasTurned ? Optional.of(StoreEvent.normal("Ready", condition.getMessage())) : Optional.empty();
-        }
-        if (StoppedStore.REASONS.contains(condition.getReason())) {
-            return isOtherReason
-                    ? Optional.of(StoreEvent.normal(condition.getReason(), condition.getMessage()))
+            return hasTurned
+                    ? Optional.of(StoreEvent.normal(EventReason.Ready, condition.getMessage()))
                     : Optional.empty();
         }
-        if (RingOperation.isReason(condition.getReason())) {
+        if (Reason.isAnyOf(StoppedStore.REASONS, condition)) {
+            return isOtherReason ? Optional.of(StoreEvent.normal(condition)) : Optional.empty();
+        }
+        if (RingOperation.isReasonOf(condition)) {
             return Optional.empty(); // RingEvents describes it, node by node
         }
         boolean wasTrue = old.map(StoreEvents::isTrue).orElse(false);
-        if (wasTrue && !condition.getReason().equals(Conditions.ROLLOUT)) {
-            return Optional.of(StoreEvent.warning(condition.getReason(), condition.getMessage()));
+        if (wasTrue && !Reason.RollingUpdate.isOf(condition)) {
+            return Optional.of(StoreEvent.warning(condition));
         }
         return isOtherReason
                 ? Optional.of(
-                        STARTING.contains(condition.getReason())
-                                ? StoreEvent.normal(condition.getReason(), condition.getMessage())
-                                : StoreEvent.warning(condition.getReason(), condition.getMessage()))
+                        Reason.isAnyOf(STARTING, condition)
+                                ? StoreEvent.normal(condition)
+                                : StoreEvent.warning(condition))
                 : Optional.empty();
     }
 
     /** Reasons that are normal for a new store, and for one whose pods are replaced. */
-    private static final List<String> STARTING = List.of(
-            "StoresNotReported",
-            "RingNotPublished",
-            "NodesNotReady",
-            Conditions.ROLLOUT,
-            "RingNotHeard",
-            "RingNotRead",
-            RestoreReport.RESTORING,
-            "PredecessorLeaving");
+    private static final Set<Reason> STARTING = Set.of(
+            Reason.StoresNotReported,
+            Reason.RingNotPublished,
+            Reason.NodesNotReady,
+            Reason.RollingUpdate,
+            Reason.RingNotHeard,
+            Reason.RingNotRead,
+            Reason.Restoring,
+            Reason.PredecessorLeaving);
 
     private static boolean isTrue(Condition condition) {
         return condition.getStatus().equals("True");
@@ -276,7 +279,7 @@ public final class StoreEvents {
             removed.removeAll(before.removed());
             for (DiskId diskId : removed) {
                 news.add(StoreEvent.warning(
-                        "DiskLost",
+                        EventReason.DiskLost,
                         "the disk of " + name(diskId) + " is lost (disk ID " + diskId
                                 + "): its replicas are rebuilt on other disks from the remaining replicas"));
             }
@@ -285,7 +288,7 @@ public final class StoreEvents {
                     .count();
             if (!removed.isEmpty() && empty > 0) {
                 news.add(StoreEvent.warning(
-                        "DataLost",
+                        Reason.DataLost,
                         empty + " of " + after.partitions()
                                 + " partitions have lost all their replicas: they start"
                                 + " empty, since the removal was forced"));
@@ -306,24 +309,28 @@ public final class StoreEvents {
                             case ACTIVE ->
                                 state == Member.State.LEAVING
                                         ? StoreEvent.normal(
-                                                "NodeStays", now.name() + " stays, and gets its share of the data")
+                                                EventReason.NodeStays,
+                                                now.name() + " stays, and gets its share of the data")
                                         : StoreEvent.normal(
-                                                "NodeJoins", now.name() + " joins, and gets its share of the data");
+                                                EventReason.NodeJoins,
+                                                now.name() + " joins, and gets its share of the data");
                             case LEAVING ->
                                 StoreEvent.normal(
-                                        "NodeLeaves", "the data of " + now.name() + " moves to the other nodes");
+                                        EventReason.NodeLeaves,
+                                        "the data of " + now.name() + " moves to the other nodes");
                             case LEFT ->
                                 StoreEvent.normal(
-                                        "NodeLeft",
+                                        EventReason.NodeLeft,
                                         now.name()
                                                 + " has left the ring: it owns no partitions, and its volume is kept");
                         });
             } else if (state != now.state()) {
                 news.add(StoreEvent.normal(
-                        "DiskReplaced", "the replicas of the lost disk of " + now.name() + " are on other disks now"));
+                        EventReason.DiskReplaced,
+                        "the replicas of the lost disk of " + now.name() + " are on other disks now"));
             } else if (was.isPresent() && was.get().weight() != now.weight()) {
                 news.add(StoreEvent.normal(
-                        "WeightChanged",
+                        EventReason.WeightChanged,
                         "the weight of " + now.name() + " changes from "
                                 + was.get().weight() + " to " + now.weight()));
             }

@@ -3,6 +3,7 @@ package dev.stator.operator.plan.status;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Members;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.RingHealth;
 import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Location;
@@ -26,7 +27,7 @@ final class ZoneSpread {
                 .zone();
         long sharing = health.partitionsSharing(zoneOf.andThen(Optional::of));
         if (sharing == 0) {
-            return ConditionValue.yes("ReplicasApart", "no partition has two replicas in one zone");
+            return ConditionValue.yes(Reason.ReplicasApart, "no partition has two replicas in one zone");
         }
         String fact = sharing + " partitions have two or more replicas in one zone";
         Map<String, Long> sizes =
@@ -38,10 +39,11 @@ final class ZoneSpread {
                 .max(Comparator.comparing((Member member) -> sizes.getOrDefault(zoneOf.apply(member), 0L))
                         .thenComparing(Member::name))
                 .map(member -> ConditionValue.no(
-                        "ZoneUnused",
+                        Reason.ZoneUnused,
                         fact + ", although zone " + unused.get(PoolSizes.poolOf(member.name()))
                                 + " has a host: replace the disk of " + member.name()
                                 + " once EvictionAllowed is True; see \"Replace a disk\" in docs/OPERATIONS.md"))
-                .orElseGet(() -> ConditionValue.yes("TooFewZones", fact + ", since no other zone has a host for them"));
+                .orElseGet(() ->
+                        ConditionValue.yes(Reason.TooFewZones, fact + ", since no other zone has a host for them"));
     }
 }

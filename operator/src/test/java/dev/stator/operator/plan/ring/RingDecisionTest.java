@@ -138,11 +138,11 @@ class RingDecisionTest {
         assertThat(scene.decideRing()).as("nothing to change").isInstanceOf(RingDecision.Settled.class);
         RingDecision.Changing changing = (RingDecision.Changing) scene.decideRing(
                 Scene.cart("{name: std, replicas: 3, nodeOverrides: [{ordinal: 0, capacityWeight: 50}]}"));
-        assertThat(changing.progress().hold().orElseThrow().reason()).isEqualTo("UpgradeFirst");
+        assertThat(changing.progress().hold().orElseThrow().reason().name()).isEqualTo("UpgradeFirst");
         assertThat(changing.progress().hold().orElseThrow().message()).contains(Scene.node(1));
     }
 
     private static String waitsBecause(Scene scene) {
-        return ((RingDecision.Wait) scene.decideRing()).hold().reason();
+        return ((RingDecision.Wait) scene.decideRing()).hold().reason().name();
     }
 }

@@ -11,6 +11,7 @@ import dev.stator.operator.plan.model.CertificateEnds;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Observed;
+import dev.stator.operator.plan.model.Reason;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -349,7 +350,7 @@ class StatusReportTest {
     @Test
     void conditionsThatWereNotCheckedAreUnknownForAnExistingStore() {
         KeyValueStore store = Scene.cart();
-        StorePlan refused = StorePlan.refused(store, Observed.nothing("uid"), Hold.stuck("NameTaken", "exists"));
+        StorePlan refused = StorePlan.refused(store, Observed.nothing("uid"), Hold.stuck(Reason.NameTaken, "exists"));
         Observed nothing = Observed.nothing(Scene.CLUSTER);
 
         KeyValueStoreStatus fresh = StatusReport.of(store, nothing, refused, "url", CertificateEnds.NONE, NOW);
