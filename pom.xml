@@ -57,9 +57,9 @@
     <!-- What container images start from: a Java 25 runtime. docker://NAME is an image of the local Docker. -->
     <image.base>eclipse-temurin:25-jre</image.base>
     <image.architecture>amd64</image.architecture>
+    <image.revision>unknown</image.revision> <!-- the commit, which ./release names -->
     <image.prefix/> <!-- a registry and a slash, for images that are pushed -->
     <image.tag>${project.version}</image.tag> <!-- a tag cannot have a "+", so ./release writes "_" for it -->
-    <image.goal>buildTar</image.goal> <!-- "build" pushes the images -->
 
     <!-- What the quick build leaves out. The profiles below give these steps a phase. -->
     <lint.phase>none</lint.phase> <!-- Spotless and Javadoc -->
@@ -174,7 +174,7 @@
         <plugin>
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
           <executions>
-            <execution><id>image</id><phase>${image.phase}</phase><goals><goal>${image.goal}</goal></goals></execution>
+            <execution><id>image</id><phase>${image.phase}</phase><goals><goal>buildTar</goal></goals></execution>
           </executions>
           <dependencies>
             <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-layer-filter-extension-maven</artifactId><version>0.3.0</version></dependency>
@@ -197,6 +197,12 @@
             <container>
               <user>65532:65532</user>
               <workingDirectory>/tmp</workingDirectory>
+              <labels>
+                <org.opencontainers.image.title>${project.name}</org.opencontainers.image.title>
+                <org.opencontainers.image.description>${project.description}</org.opencontainers.image.description>
+                <org.opencontainers.image.version>${project.version}</org.opencontainers.image.version>
+                <org.opencontainers.image.revision>${image.revision}</org.opencontainers.image.revision>
+              </labels>
             </container>
             <containerizingMode>packaged</containerizingMode>
             <outputPaths><tar>${project.build.directory}/${project.artifactId}.tar</tar></outputPaths>

@@ -10,6 +10,7 @@
   <artifactId>stator-testkit</artifactId>
   <name>Stator test kit</name>
   <description>Architecture rules and test tools that all modules share. Nothing of it is in a release.</description>
+  <properties><maven.deploy.skip>true</maven.deploy.skip></properties>
   <dependencies>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>

@@ -56,7 +56,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [simulator, mutants, drains, model, model-more, releases, disks, load, available, nodes, sessions, soak, on-call, k8s-drills, k8s-platform, k8s-rolls, k8s-machines, k8s-scale]
+        part: [simulator, mutants, drains, model, model-more, releases, release-files, disks, load, available, nodes, sessions, soak, on-call, k8s-drills, k8s-platform, k8s-rolls, k8s-machines, k8s-scale]
     env:
       PART: ${{ matrix.part }}
     steps: *steps

@@ -93,6 +93,11 @@ final class Installation implements AutoCloseable {
         }
     }
 
+    /** Leaves the images to the test too. */
+    static Installation withoutImages(Machine machine) {
+        return new Installation(machine, clientImage(machine));
+    }
+
     private static void tag(Machine machine, Path image, String tag) {
         String name = "docker.io/library/" + image.getFileName().toString().replace(".tar", ":");
         machine.run(List.of("ctr", "-n", "k8s.io", "images", "tag", name + FIRST_VERSION, name + tag))

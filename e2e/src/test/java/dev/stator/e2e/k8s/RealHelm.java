@@ -16,14 +16,22 @@ final class RealHelm {
 
     RealHelm(Machine machine, Path directory) throws IOException {
         this.directory = directory;
-        this.shell = new Shell(directory);
+        this.shell = shell(machine, directory);
+    }
+
+    /**
+     * Returns a shell whose {@code helm} and {@code kubectl} use this cluster, and keep their files in the directory.
+     */
+    static Shell shell(Machine machine, Path directory) throws IOException {
+        Shell shell = new Shell(directory);
         shell.set(
                 "KUBECONFIG",
                 Files.writeString(directory.resolve("kubeconfig"), machine.kubeConfig())
                         .toString());
-        List.of("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME")
+        List.of("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME", "KUBECACHEDIR")
                 .forEach(variable ->
                         shell.set(variable, directory.resolve("home").toString()));
+        return shell;
     }
 
     /** Installs the operator as docs/operate/PLATFORM.md says, and waits for it. */

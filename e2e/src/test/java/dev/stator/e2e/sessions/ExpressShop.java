@@ -21,15 +21,20 @@ record ExpressShop(Path project) {
             npm install --no-save --prefer-offline --ignore-scripts --no-audit "./$(npm pack --silent "$PACKAGE")"
             """;
 
-    /** Installs the package of this checkout, or skips the test without Node.js. */
+    /** Installs the package of a checkout, or skips the test without Node.js. */
     static ExpressShop install(Path directory, Path checkout) throws IOException {
+        return installPackage(directory, checkout.resolve("express-session"));
+    }
+
+    /** @param source the folder of the package, or its tarball */
+    static ExpressShop installPackage(Path directory, Path source) throws IOException {
         Path project = Files.createTempDirectory(directory, "project");
         Shell shell = new Shell(project);
         assumeThat(shell.run(List.of("bash", "-c", HAS_TOOLS), GUARD_SECONDS).exit())
                 .as("Node.js 20 or newer, npm and OpenSSL are installed")
                 .isZero();
         shell.set("TESTS", Path.of("../express-session/test").toRealPath().toString());
-        shell.set("PACKAGE", checkout.resolve("express-session").toRealPath().toString());
+        shell.set("PACKAGE", source.toRealPath().toString());
         shell.run(List.of("bash", "-c", INSTALL), GUARD_SECONDS).orFail();
         return new ExpressShop(project);
     }

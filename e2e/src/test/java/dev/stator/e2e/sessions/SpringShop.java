@@ -1,7 +1,9 @@
 package dev.stator.e2e.sessions;
 
 import dev.stator.e2e.Release;
+import dev.stator.e2e.ReleaseFiles;
 import dev.stator.e2e.Shell;
+import dev.stator.testkit.ManualPage;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -30,8 +32,18 @@ record SpringShop(String classPath) {
 
     /** Builds the application with the dependency of docs/develop/SPRING.md, and these starters of Spring Boot. */
     static SpringShop withStator(Path directory, String boot, String... starters) throws IOException {
-        String dependency = first("<dependency>.*</dependency>", ROOT.resolve("docs/develop/SPRING.md"));
-        return build(directory, boot, dependency.replace("VERSION", VERSION) + starters(starters));
+        Path repository = repositoryOfThisBuild(Files.createTempDirectory(directory, "repository"));
+        return build(directory, boot, adapter(VERSION) + starters(starters), "-Dmaven.repo.local.tail=" + repository);
+    }
+
+    /** Builds the application with the Maven repository of a release, and leaves the user's repository without it. */
+    static SpringShop withStator(Path directory, String boot, ReleaseFiles release) throws IOException {
+        Path repository = release.unpackRepositoryInto(Files.createTempDirectory(directory, "repository"));
+        return build(directory, boot, adapter(release.version()), "-Dmaven.repo.local.tail=" + repository);
+    }
+
+    private static String adapter(String version) {
+        return ManualPage.of("develop/SPRING.md").block("xml").replace("VERSION", version);
     }
 
     static SpringShop withRedis(Path directory, String boot) throws IOException {
@@ -87,7 +99,7 @@ record SpringShop(String classPath) {
         };
     }
 
-    private static SpringShop build(Path directory, String boot, String store) throws IOException {
+    private static SpringShop build(Path directory, String boot, String store, String... options) throws IOException {
         Path project = Files.createTempDirectory(directory, "shop");
         Path template = ROOT.resolve("e2e/spring-shop");
         String pom = Files.readString(template.resolve("pom.xml"));
@@ -99,14 +111,9 @@ record SpringShop(String classPath) {
             }
         }
 
-        List<String> maven = List.of(
-                ROOT.resolve("mvnw").toString(),
-                "-q",
-                "-B",
-                "-Dmaven.repo.local.tail=" + repositoryOfThisBuild(project.resolve("repository")),
-                "-Dmdep.outputFile=libraries",
-                "compile",
-                "dependency:3.9.0:build-classpath");
+        List<String> maven = new ArrayList<>(List.of(ROOT.resolve("mvnw").toString(), "-q", "-B"));
+        maven.addAll(List.of(options));
+        maven.addAll(List.of("-Dmdep.outputFile=libraries", "compile", "dependency:3.9.0:build-classpath"));
         Shell shell = new Shell(project);
         shell.set("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
         shell.run(maven, 900).orFail();
