@@ -15,7 +15,17 @@ class ArchitectureTest extends ArchitectureRules {
         super(
                 "dev.stator.ring",
                 Set.of("dev.stator.ring"),
-                Map.of("plan", Set.of(), "change", Set.of("plan"), "link", Set.of(), "text", Set.of()));
+                Map.of(
+                        "plan",
+                        Set.of(),
+                        "change",
+                        Set.of("plan"),
+                        "link",
+                        Set.of(),
+                        "status",
+                        Set.of("change", "link"),
+                        "text",
+                        Set.of()));
     }
 
     @Test

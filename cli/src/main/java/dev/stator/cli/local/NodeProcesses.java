@@ -5,6 +5,7 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.NodeSlot;
 import dev.stator.operator.api.Rebalance;
 import dev.stator.ring.change.RebalanceSettings;
+import dev.stator.ring.status.StatusDocument;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -181,7 +182,8 @@ final class NodeProcesses {
     long replicaBytes() {
         return (long) names.stream()
                 .flatMap(node -> NodeAdmin.status(identity.portsOf(node).adminUrl()).stream())
-                .mapToLong(status -> status.path("partitionBytes").asLong())
+                .mapToLong(
+                        status -> StatusDocument.optional(status.partitionBytes).orElse(0))
                 .filter(bytes -> bytes > 0)
                 .average()
                 .orElse(0);

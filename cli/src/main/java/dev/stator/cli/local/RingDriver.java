@@ -1,6 +1,5 @@
 package dev.stator.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.operator.admin.AdminException;
 import dev.stator.operator.admin.NodeAdmin;
 import dev.stator.operator.admin.RingPublisher;
@@ -20,6 +19,7 @@ import dev.stator.ring.change.SilentDisks;
 import dev.stator.ring.change.Target;
 import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.plan.PlacementPlanner;
+import dev.stator.ring.status.StatusDocument;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,16 +123,14 @@ final class RingDriver {
     private Map<String, Observation> observe(Identity identity, Collection<String> nodes) {
         Map<String, Observation> observed = new LinkedHashMap<>();
         for (String node : nodes) {
-            Optional<JsonNode> status = NodeAdmin.status(identity.portsOf(node).adminUrl());
-            if (status.isPresent() && status.get().path("storeId").isTextual()) {
-                DiskId diskId = DiskId.parse(status.get().path("storeId").asText());
+            StatusDocument status =
+                    NodeAdmin.status(identity.portsOf(node).adminUrl()).orElse(null);
+            if (status != null && status.storeId != null) {
+                long epoch = StatusDocument.optional(status.epoch).orElse(0);
                 observed.put(
                         node,
                         new Observation(
-                                diskId,
-                                status.get().path("epoch").asLong(),
-                                NodeAdmin.diskReport(status.get()),
-                                NodeAdmin.transferRate(status.get())));
+                                DiskId.parse(status.storeId), epoch, status.diskReport(), status.transferRate()));
             }
         }
         answering = Set.copyOf(observed.keySet());

@@ -15,6 +15,7 @@ import dev.stator.ring.Member;
 import dev.stator.ring.PreferenceList;
 import dev.stator.ring.RingState;
 import dev.stator.ring.plan.Shares;
+import dev.stator.ring.status.MemberStatus;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
@@ -88,26 +89,26 @@ public final class RingResource {
     }
 
     /** The ring's members with their shares, also for the admin port. */
-    public static List<Map<String, Object>> members(ClusterView view) {
+    public static List<MemberStatus> members(ClusterView view) {
         RingState ring = view.ring();
         Map<DiskId, Double> target = Shares.target(ring);
         Map<DiskId, Double> actual = Shares.actual(ring);
-        List<Map<String, Object>> members = new ArrayList<>();
+        List<MemberStatus> members = new ArrayList<>();
         boolean slowMarksCount = view.slowMarksCount(ring.members().keySet());
         for (Member member : ring.members().values()) {
-            Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("name", member.name());
-            entry.put("storeId", member.id().toString());
-            entry.put("zone", Location.of(member.zone()).zone());
-            entry.put("weight", member.weight());
-            entry.put("address", address(member.endpoint()));
-            entry.put("state", member.state().name());
-            entry.put("reachable", view.isReachable(member.id()));
-            entry.put("liveness", view.liveness(member.id()).name());
-            entry.put("slow", slowMarksCount && view.isSlow(member.id()));
-            entry.put("disk", view.disk(member.id()).name().toLowerCase(Locale.ROOT));
-            entry.put("targetShare", target.get(member.id()));
-            entry.put("actualShare", actual.get(member.id()));
+            MemberStatus entry = new MemberStatus();
+            entry.name = member.name();
+            entry.storeId = member.id().toString();
+            entry.zone = Location.of(member.zone()).zone();
+            entry.weight = member.weight();
+            entry.address = address(member.endpoint());
+            entry.state = member.state().name();
+            entry.reachable = view.isReachable(member.id());
+            entry.liveness = view.liveness(member.id()).name();
+            entry.slow = slowMarksCount && view.isSlow(member.id());
+            entry.disk = view.disk(member.id()).name().toLowerCase(Locale.ROOT);
+            entry.targetShare = target.getOrDefault(member.id(), 0.0);
+            entry.actualShare = actual.getOrDefault(member.id(), 0.0);
             members.add(entry);
         }
         return members;

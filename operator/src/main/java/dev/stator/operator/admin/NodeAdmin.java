@@ -1,47 +1,52 @@
 package dev.stator.operator.admin;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.stator.ring.DiskId;
-import dev.stator.ring.RingEpoch;
-import dev.stator.ring.change.DiskReport;
-import dev.stator.ring.change.TransferRate;
-import dev.stator.ring.link.LinkReport;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.stator.ring.status.StatusDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a node's admin port. An unreachable node gives no answer, which never means "no". */
 public final class NodeAdmin {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.SKIP))
+            .addModule(new SimpleModule().addDeserializer(Long.class, new Count()))
+            .build();
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int ANSWER_BYTES_MAX = 32 << 20;
 
     private NodeAdmin() {}
 
     /** Returns the status that the node reports about itself. */
-    public static Optional<JsonNode> status(String adminUrl) {
-        return json(adminUrl + "/status");
+    public static Optional<StatusDocument> status(String adminUrl) {
+        return get(adminUrl + "/status").flatMap(NodeAdmin::parse);
     }
 
     /** Returns the status without the list of all members. Nodes of older releases return the whole one. */
-    static Optional<JsonNode> briefStatus(String adminUrl) {
-        return json(adminUrl + "/status?brief=true");
+    static Optional<StatusDocument> briefStatus(String adminUrl) {
+        return get(adminUrl + "/status?brief=true").flatMap(NodeAdmin::parse);
     }
 
-    private static Optional<JsonNode> json(String url) {
-        Optional<String> page = get(url);
+    public static Optional<StatusDocument> parse(String page) {
         try {
-            return page.isEmpty() ? Optional.empty() : Optional.of(JSON.readTree(page.get()));
+            return Optional.ofNullable(JSON.readValue(page, StatusDocument.class));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
@@ -51,128 +56,9 @@ public final class NodeAdmin {
         return get(adminUrl + "/readyz").isPresent();
     }
 
-    /**
-     * Returns why the node serves nothing, with its advice, if its disk seems to be an older copy (PROTOCOL rule 20).
-     */
+    /** Returns why the node is quarantined, with its advice. */
     public static Optional<String> quarantine(String adminUrl) {
-        return status(adminUrl).flatMap(NodeAdmin::quarantineAndAdvice);
-    }
-
-    public static Optional<String> quarantineAndAdvice(JsonNode status) {
-        return quarantine(status)
-                .map(why -> status.has("inDoubtAdvice")
-                        ? why + "; " + status.path("inDoubtAdvice").asText()
-                        : why);
-    }
-
-    /** Returns why the node serves nothing, without its advice: the operator knows more than one node. */
-    static Optional<String> quarantine(JsonNode status) {
-        return Optional.of(status.path("inDoubt")).filter(JsonNode::isTextual).map(JsonNode::asText);
-    }
-
-    /** Returns the size of the hints that the node keeps for other nodes, by its report. */
-    public static OptionalLong hintedBytes(JsonNode status) {
-        JsonNode hints = status.path("hints");
-        if (!hints.isObject()) {
-            return count(status.path("hintedBytes"));
-        }
-        long bytes = 0;
-        for (JsonNode target : hints) {
-            OptionalLong kept = count(target.path("bytes"));
-            if (kept.isEmpty()) {
-                return kept;
-            }
-            bytes += kept.getAsLong();
-        }
-        return OptionalLong.of(bytes);
-    }
-
-    /** For a node of an older release, each hint is needed until it is best-effort. */
-    static boolean holdsNeededHints(JsonNode status) {
-        return status.path("hintsNeeded")
-                .asBoolean(status.path("hints")
-                        .valueStream()
-                        .anyMatch(kept -> kept.path("count").asLong()
-                                > kept.path("bestEffort").asLong()));
-    }
-
-    /** Returns how many comparisons with other owners the node still has to make, by its report. */
-    public static OptionalLong treePairsDue(JsonNode status) {
-        return count(status.path("treePairsDue"));
-    }
-
-    /** Returns about how many bytes an owned partition takes on the node, by its report. */
-    static OptionalLong replicaBytes(JsonNode status) {
-        return count(status.path("partitionBytes"));
-    }
-
-    /** Returns how fast replicas are copied to the node, by its report. Older releases report no rate. */
-    public static TransferRate transferRate(JsonNode status) {
-        return new TransferRate(
-                status.path("transferBytesPerSecond").asLong(),
-                status.path("transferReplicasPerSecond").asDouble());
-    }
-
-    /** Returns the members of the ring that the node cannot reach, by its report. */
-    static Set<DiskId> unreachable(JsonNode status) {
-        Set<DiskId> unreachable = new HashSet<>();
-        status.path("unreachable").forEach(disk -> unreachable.add(DiskId.parse(disk.asText())));
-        for (JsonNode member : status.path("members")) {
-            if (!member.path("reachable").asBoolean(true)) {
-                unreachable.add(DiskId.parse(member.path("storeId").asText()));
-            }
-        }
-        return Set.copyOf(unreachable);
-    }
-
-    /** Returns the progress of the node with changes of the ring, by its report; empty if a part of that is missing. */
-    public static Optional<DiskReport> diskReport(JsonNode status) {
-        OptionalLong settled = count(status.path("settled"));
-        Optional<Set<Integer>> unfilled = partitions(status.path("unfilledPartitions"));
-        OptionalLong hints = count(status.path("hintsTotal"));
-        JsonNode sealed = status.path("sealed");
-        Optional<DiskReport.Disk> disk = disk(status.path("disk").path("state").asText());
-        if (settled.isEmpty() || unfilled.isEmpty() || hints.isEmpty() || !sealed.isBoolean() || disk.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new DiskReport(
-                new RingEpoch(settled.getAsLong()),
-                unfilled.get(),
-                sealed.asBoolean(),
-                hints.getAsLong(),
-                quarantine(status).isPresent(),
-                disk.get()));
-    }
-
-    /** Returns the node's links to other stores, by its report; empty if its release knows no links. */
-    public static Optional<List<LinkReport>> links(JsonNode status) {
-        return Optional.of(status.path(LinkReport.STATUS_FIELD))
-                .filter(JsonNode::isArray)
-                .map(links -> links.valueStream()
-                        .map(link -> LinkReport.fromMap(JSON.convertValue(link, Object.class)))
-                        .toList());
-    }
-
-    private static Optional<Set<Integer>> partitions(JsonNode said) {
-        Set<Integer> partitions = new HashSet<>();
-        for (JsonNode partition : said) {
-            if (!partition.isInt()) {
-                return Optional.empty();
-            }
-            partitions.add(partition.asInt());
-        }
-        return said.isArray() ? Optional.of(partitions) : Optional.empty();
-    }
-
-    private static Optional<DiskReport.Disk> disk(String state) {
-        return Arrays.stream(DiskReport.Disk.values())
-                .filter(disk -> disk.name().equalsIgnoreCase(state))
-                .findFirst();
-    }
-
-    /** Returns the number. A value that is not a number is missing: it must not count as zero. */
-    private static OptionalLong count(JsonNode said) {
-        return said.isIntegralNumber() && said.asLong() >= 0 ? OptionalLong.of(said.asLong()) : OptionalLong.empty();
+        return status(adminUrl).flatMap(StatusDocument::quarantineAndAdvice);
     }
 
     private static Optional<String> get(String url) {
@@ -188,6 +74,15 @@ public final class NodeAdmin {
             }
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Reads a number that may be missing. Any other value is missing too: it must not count as zero (FAILURES 72). */
+    private static final class Count extends JsonDeserializer<Long> {
+        @Override
+        public @Nullable Long deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+            JsonNode said = context.readTree(parser);
+            return said.isIntegralNumber() && said.asLong() >= 0 ? said.asLong() : null;
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.stator.operator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.operator.plan.model.NodeReport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.RingEpoch;
 import dev.stator.ring.RingState;
 import dev.stator.ring.RingStateCodec;
+import dev.stator.ring.status.StatusDocument;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -101,30 +101,27 @@ public final class PodNodes implements Nodes, AutoCloseable {
     }
 
     /** Returns the report, or empty if it lacks an identity or an epoch. */
-    static Optional<NodeReport> report(JsonNode status) {
-        JsonNode diskId = status.path("storeId");
-        JsonNode clusterId = status.path("clusterId");
-        JsonNode epoch = status.path("epoch");
-        if (!diskId.isTextual() || !clusterId.isTextual() || !epoch.isIntegralNumber() || epoch.asLong() < 0) {
+    static Optional<NodeReport> report(StatusDocument status) {
+        if (status.storeId == null || status.clusterId == null || status.epoch == null) {
             return Optional.empty();
         }
         try {
             return Optional.of(new NodeReport(
-                    DiskId.parse(diskId.asText()),
-                    clusterId.asText(),
-                    new RingEpoch(epoch.asLong()),
-                    status.path("ringHash").asText(),
-                    status.path("version").asText(),
-                    status.path("commit").asText(),
-                    NodeAdmin.hintedBytes(status),
-                    NodeAdmin.holdsNeededHints(status),
-                    NodeAdmin.treePairsDue(status),
-                    NodeAdmin.replicaBytes(status),
-                    NodeAdmin.transferRate(status),
-                    NodeAdmin.quarantine(status),
-                    NodeAdmin.unreachable(status),
-                    NodeAdmin.diskReport(status),
-                    NodeAdmin.links(status)));
+                    DiskId.parse(status.storeId),
+                    status.clusterId,
+                    new RingEpoch(status.epoch),
+                    status.ringHash,
+                    status.version,
+                    status.commit,
+                    status.hintedBytes(),
+                    status.holdsNeededHints(),
+                    StatusDocument.optional(status.treePairsDue),
+                    StatusDocument.optional(status.partitionBytes),
+                    status.transferRate(),
+                    Optional.ofNullable(status.inDoubt),
+                    status.unreachableMembers(),
+                    status.diskReport(),
+                    status.linkReports()));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

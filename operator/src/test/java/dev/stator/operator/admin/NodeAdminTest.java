@@ -2,10 +2,8 @@ package dev.stator.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.ring.link.LinkReport;
 import dev.stator.ring.link.LinkReport.State;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,37 +12,41 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeAdminTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A link as the first release with links reports it. */
     private static final String RELEASED =
             "{'name':'us','clusterId':'one','state':'InStep','lagSeconds':3,'message':'','sweep':7,'restored':false}";
 
     @Test
-    void hintsOfAnOlderReleaseAreNeededUntilTheyAreBestEffort() throws IOException {
+    void hintsOfAnOlderReleaseAreNeededUntilTheyAreBestEffort() {
         String counted = "\"hints\":{\"peer\":{\"count\":3,\"bestEffort\":2}}";
 
-        assertThat(NodeAdmin.holdsNeededHints(JSON.readTree("{" + counted + "}")))
+        assertThat(NodeAdmin.parse("{" + counted + "}").orElseThrow().holdsNeededHints())
                 .isTrue();
-        assertThat(NodeAdmin.holdsNeededHints(JSON.readTree("{" + counted.replace('2', '3') + "}")))
+        assertThat(NodeAdmin.parse("{" + counted.replace('2', '3') + "}")
+                        .orElseThrow()
+                        .holdsNeededHints())
                 .isFalse();
-        assertThat(NodeAdmin.holdsNeededHints(JSON.readTree("{" + counted + ",\"hintsNeeded\":false}")))
+        assertThat(NodeAdmin.parse("{" + counted + ",\"hintsNeeded\":false}")
+                        .orElseThrow()
+                        .holdsNeededHints())
                 .isFalse();
     }
 
     @Test
-    void releaseWithoutLinksIsToldFromANodeWithoutLinks() throws IOException {
-        assertThat(NodeAdmin.links(JSON.readTree("{}"))).isEmpty();
-        assertThat(NodeAdmin.links(JSON.readTree("{\"links\":[]}"))).contains(List.of());
+    void releaseWithoutLinksIsToldFromANodeWithoutLinks() {
+        assertThat(NodeAdmin.parse("{}").orElseThrow().linkReports()).isEmpty();
+        assertThat(NodeAdmin.parse("{\"links\":[]}").orElseThrow().linkReports())
+                .contains(List.of());
     }
 
     @Test
-    void linkOfAnEarlierReleaseReliesOnNoNode() throws IOException {
+    void linkOfAnEarlierReleaseReliesOnNoNode() {
         assertThat(read(RELEASED)).isEqualTo(new LinkReport("us", "one", State.InStep, 3, "", 7, false, List.of()));
     }
 
     @Test
-    void linkOfALaterReleaseMayHaveOtherFieldsAndStates() throws IOException {
+    void linkOfALaterReleaseMayHaveOtherFieldsAndStates() {
         String later = RELEASED.replace("InStep", "Draining").replace("}", ",'reliesOn':['a'],'later':null}");
 
         assertThat(read(later)).isEqualTo(new LinkReport("us", "one", State.CatchingUp, 3, "", 7, false, List.of("a")));
@@ -52,7 +54,7 @@ class NodeAdminTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "clusterId", "state", "lagSeconds", "sweep", "restored"})
-    void linkWithAMisspeltFieldIsNotInStep(String field) throws IOException {
+    void linkWithAMisspeltFieldIsNotInStep(String field) {
         LinkReport link = read(RELEASED.replace("'" + field + "'", "'" + field + "s'"));
 
         assertThat(link.state()).isEqualTo(State.CatchingUp);
@@ -60,7 +62,7 @@ class NodeAdminTest {
     }
 
     @Test
-    void sweepThatIsNoNumberKeepsTheWholeStoreFromBeingInStep() throws IOException {
+    void sweepThatIsNoNumberKeepsTheWholeStoreFromBeingInStep() {
         Map<String, List<LinkReport>> nodes =
                 Map.of("a", List.of(read(RELEASED)), "b", List.of(read(RELEASED.replace(":7", ":'9'"))));
 
@@ -72,7 +74,7 @@ class NodeAdminTest {
     }
 
     @Test
-    void incompleteReportStillRefusesARestoredStore() throws IOException {
+    void incompleteReportStillRefusesARestoredStore() {
         LinkReport link = read("{'name':'us','clusterId':'one','state':'Refused','sweep':7,'restored':true}");
 
         assertThat(link.state()).isEqualTo(State.Refused);
@@ -80,8 +82,8 @@ class NodeAdminTest {
         assertThat(link.isRestored()).isTrue();
     }
 
-    private static LinkReport read(String link) throws IOException {
+    private static LinkReport read(String link) {
         String status = ("{'links':[" + link + "]}").replace('\'', '"');
-        return NodeAdmin.links(JSON.readTree(status)).orElseThrow().get(0);
+        return NodeAdmin.parse(status).orElseThrow().linkReports().orElseThrow().get(0);
     }
 }

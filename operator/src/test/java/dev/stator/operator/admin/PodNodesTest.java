@@ -2,8 +2,6 @@ package dev.stator.operator.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.stator.operator.plan.model.NodeReport;
@@ -182,10 +180,6 @@ class PodNodesTest {
     }
 
     private static Optional<NodeReport> report(String json) {
-        try {
-            return PodNodes.report(new ObjectMapper().readTree(json));
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(e);
-        }
+        return NodeAdmin.parse(json).flatMap(PodNodes::report);
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a node, or a whole store, still has to send to a linked store. A node's {@code /status} has one for each link,
- * under {@value #STATUS_FIELD}.
+ * under {@code links}.
  *
  * @param message the reason of the state; may be empty
  * @param sweep the highest sweep number that the linked store has told
@@ -30,7 +30,6 @@ public record LinkReport(
         boolean isRestored,
         List<String> reliesOn,
         Optional<Set<String>> reliesOnAllBut) {
-    public static final String STATUS_FIELD = "links";
 
     private static final String ALL_BUT = "reliesOnAllBut";
 

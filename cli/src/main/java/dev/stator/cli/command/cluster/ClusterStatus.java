@@ -1,14 +1,16 @@
 package dev.stator.cli.command.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.operator.admin.NodeAdmin;
 import dev.stator.operator.plan.status.FullReplication;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.status.MemberStatus;
+import dev.stator.ring.status.StatusDocument;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -28,13 +30,13 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
         Map<String, List<LinkReport>> links = new LinkedHashMap<>();
         long epoch = 0;
         for (ClusterFile.Node node : cluster.nodes()) {
-            Optional<JsonNode> status =
-                    node.pid().isPresent() ? NodeAdmin.status(node.admin()) : Optional.<JsonNode>empty();
+            Optional<StatusDocument> status =
+                    node.pid().isPresent() ? NodeAdmin.status(node.admin()) : Optional.<StatusDocument>empty();
             Map<String, Object> entry = described(node, status);
             epoch = Math.max(epoch, (Long) entry.getOrDefault("epoch", 0L));
             nodes.add(entry);
             status.ifPresent(views::add);
-            status.flatMap(NodeAdmin::links).ifPresent(own -> links.put(node.name(), own));
+            status.flatMap(StatusDocument::linkReports).ifPresent(own -> links.put(node.name(), own));
         }
         nodes.forEach(
                 node -> node.put("seen", views.of(String.valueOf(node.getOrDefault("storeId", node.get("name"))))));
@@ -82,7 +84,7 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
         return entry;
     }
 
-    private static Map<String, Object> described(ClusterFile.Node node, Optional<JsonNode> status) {
+    private static Map<String, Object> described(ClusterFile.Node node, Optional<StatusDocument> status) {
         Map<String, Object> entry = new LinkedHashMap<>();
         entry.put("name", node.name());
         entry.put(
@@ -90,27 +92,28 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
         entry.put("pid", node.pid().isPresent() ? node.pid().getAsLong() : null);
         entry.put("url", node.url());
         entry.put("admin", node.admin());
-        if (status.isPresent()) {
-            entry.put("storeId", status.get().path("storeId").asText());
-            entry.put("epoch", status.get().path("epoch").asLong());
-            entry.put("owned", status.get().path("owned").asInt());
-            for (JsonNode member : status.get().path("members")) {
-                if (member.path("storeId").equals(status.get().path("storeId"))) {
-                    entry.put("weight", member.path("weight").asInt());
-                    entry.put("targetShare", member.path("targetShare").asDouble());
-                    entry.put("actualShare", member.path("actualShare").asDouble());
-                }
-            }
-            NodeAdmin.hintedBytes(status.get()).ifPresent(bytes -> entry.put("hintedBytes", bytes));
-            JsonNode disk = status.get().path("disk");
-            if (disk.path("usedShare").isNumber()) {
-                entry.put("diskUsedShare", disk.path("usedShare").asDouble());
-                entry.put("diskState", disk.path("state").asText());
-            }
-            NodeAdmin.quarantineAndAdvice(status.get()).ifPresent(why -> entry.put("inDoubt", why));
-            NodeAdmin.treePairsDue(status.get()).ifPresent(pairs -> entry.put("treePairsDue", pairs));
-        }
+        status.ifPresent(said -> addReport(entry, said));
         return entry;
+    }
+
+    private static void addReport(Map<String, Object> entry, StatusDocument status) {
+        entry.put("storeId", Objects.requireNonNullElse(status.storeId, ""));
+        entry.put("epoch", Objects.requireNonNullElse(status.epoch, 0L));
+        entry.put("owned", Objects.requireNonNullElse(status.owned, 0));
+        for (MemberStatus member : status.members()) {
+            if (member.storeId.equals(status.storeId)) {
+                entry.put("weight", member.weight);
+                entry.put("targetShare", member.targetShare);
+                entry.put("actualShare", member.actualShare);
+            }
+        }
+        status.hintedBytes().ifPresent(bytes -> entry.put("hintedBytes", bytes));
+        if (status.disk.usedShare != null) {
+            entry.put("diskUsedShare", status.disk.usedShare);
+            entry.put("diskState", status.disk.state);
+        }
+        status.quarantineAndAdvice().ifPresent(why -> entry.put("inDoubt", why));
+        StatusDocument.optional(status.treePairsDue).ifPresent(pairs -> entry.put("treePairsDue", pairs));
     }
 
     private static FullReplication.Node account(Map<String, Object> node) {
@@ -126,21 +129,20 @@ record ClusterStatus(String name, long epoch, List<Map<String, Object>> nodes, L
         return node.get(field) instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty();
     }
 
-    private static String stateOf(JsonNode status) {
-        if (status.has("inDoubt")) {
+    private static String stateOf(StatusDocument status) {
+        if (status.inDoubt != null) {
             return "in doubt";
-        } else if (!status.path("ready").asBoolean()) {
+        } else if (!status.ready) {
             return "not ready";
         }
-        return status.path("unfilled").asInt() > 0 || replacesADisk(status) ? "filling" : FullReplication.READY;
+        return status.unfilled > 0 || replacesADisk(status) ? "filling" : FullReplication.READY;
     }
 
     /** Returns whether an earlier disk of the node still owns partitions. They move in several rounds. */
-    private static boolean replacesADisk(JsonNode status) {
-        return status.path("members")
-                .valueStream()
-                .filter(member -> member.path("name").equals(status.path("name")))
-                .filter(member -> !member.path("storeId").equals(status.path("storeId")))
-                .anyMatch(member -> member.path("actualShare").asDouble() > 0);
+    private static boolean replacesADisk(StatusDocument status) {
+        return status.members().stream()
+                .filter(member -> member.name.equals(status.name))
+                .filter(member -> !member.storeId.equals(status.storeId))
+                .anyMatch(member -> member.actualShare > 0);
     }
 }

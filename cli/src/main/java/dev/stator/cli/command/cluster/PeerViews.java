@@ -1,6 +1,7 @@
 package dev.stator.cli.command.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.stator.ring.status.MemberStatus;
+import dev.stator.ring.status.StatusDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,34 +13,32 @@ final class PeerViews {
     private final Map<String, Map<String, Integer>> wordsByMember = new TreeMap<>(); // by disk ID, and by name
 
     /** @param status the {@code /status} of one node */
-    void add(JsonNode status) {
-        for (JsonNode member : status.path("members")) {
-            String name = member.path("name").asText();
-            if (name.equals(status.path("name").asText())) {
+    void add(StatusDocument status) {
+        for (MemberStatus member : status.members()) {
+            String name = member.name;
+            if (name.equals(status.name)) {
                 continue;
             }
-            count(member.path("storeId").asText(), member);
-            if (!member.path("state").asText().equals("LEFT")) { // a replaced disk has the name of its successor
+            count(member.storeId, member);
+            if (!member.state.equals("LEFT")) { // a replaced disk has the name of its successor
                 count(name, member);
             }
         }
     }
 
-    private void count(String key, JsonNode member) {
+    private void count(String key, MemberStatus member) {
         wordsByMember.computeIfAbsent(key, first -> new TreeMap<>()).merge(wordFor(member), 1, Integer::sum);
     }
 
-    private static String wordFor(JsonNode member) {
-        String liveness = member.path("liveness").asText("").toLowerCase(Locale.ROOT);
+    private static String wordFor(MemberStatus member) {
+        String liveness = member.liveness.toLowerCase(Locale.ROOT);
         if (!liveness.equals("alive")) {
             return liveness.isEmpty() ? "unknown" : liveness;
         }
-        if (member.path("disk").asText("").equals("in_doubt")) {
+        if (member.disk.equals("in_doubt")) {
             return "in doubt";
         }
-        return !member.path("reachable").asBoolean()
-                ? "unreachable"
-                : member.path("slow").asBoolean() ? "slow" : "alive";
+        return !member.reachable ? "unreachable" : member.slow ? "slow" : "alive";
     }
 
     /**

@@ -2,22 +2,22 @@ package dev.stator.cli.command.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.operator.admin.NodeAdmin;
 import org.junit.jupiter.api.Test;
 
 class PeerViewsTest {
     private final PeerViews views = new PeerViews();
 
     /** Returns a status in which node {@code by} reports the member n1. */
-    private void says(String by, String liveness, boolean isReachable, boolean isSlow) throws JsonProcessingException {
+    private void says(String by, String liveness, boolean isReachable, boolean isSlow) {
         String member = "{\"name\":\"n1\",\"liveness\":\"%s\",\"reachable\":%s,\"slow\":%s}"
                 .formatted(liveness, isReachable, isSlow);
-        views.add(new ObjectMapper().readTree("{\"name\":\"%s\",\"members\":[%s]}".formatted(by, member)));
+        views.add(NodeAdmin.parse("{\"name\":\"%s\",\"members\":[%s]}".formatted(by, member))
+                .orElseThrow());
     }
 
     @Test
-    void agreeingNodesGiveOneWord() throws JsonProcessingException {
+    void agreeingNodesGiveOneWord() {
         says("n2", "DEAD", false, false);
         says("n3", "DEAD", false, false);
 
@@ -25,7 +25,7 @@ class PeerViewsTest {
     }
 
     @Test
-    void disagreeingNodesAreCounted() throws JsonProcessingException {
+    void disagreeingNodesAreCounted() {
         says("n2", "SUSPECT", false, false);
         says("n3", "ALIVE", false, false);
         says("n4", "ALIVE", true, true);
@@ -36,16 +36,17 @@ class PeerViewsTest {
     }
 
     @Test
-    void unreachableNodeInQuarantineIsShownAsInQuarantine() throws JsonProcessingException {
-        views.add(new ObjectMapper()
-                .readTree("{\"name\":\"n2\",\"members\":[{\"name\":\"n1\",\"liveness\":\"ALIVE\",\"reachable\":false,"
-                        + "\"slow\":false,\"disk\":\"in_doubt\"}]}"));
+    void unreachableNodeInQuarantineIsShownAsInQuarantine() {
+        views.add(NodeAdmin.parse(
+                        "{\"name\":\"n2\",\"members\":[{\"name\":\"n1\",\"liveness\":\"ALIVE\",\"reachable\":false,"
+                                + "\"slow\":false,\"disk\":\"in_doubt\"}]}")
+                .orElseThrow());
 
         assertThat(views.of("n1")).isEqualTo("in doubt");
     }
 
     @Test
-    void ownViewOfANodeDoesNotCount() throws JsonProcessingException {
+    void ownViewOfANodeDoesNotCount() {
         says("n1", "ALIVE", true, false);
 
         assertThat(views.of("n1")).isEqualTo("-");

@@ -5,18 +5,18 @@ import dev.stator.node.http.RingResource;
 import dev.stator.node.kernel.HintedFor;
 import dev.stator.node.kernel.NodeStatus;
 import dev.stator.node.kernel.TransferReport;
-import dev.stator.node.message.TransferProgress;
 import dev.stator.node.view.LinkSeen;
 import dev.stator.node.view.MemberSeen;
 import dev.stator.ring.Member;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.status.MemberStatus;
+import dev.stator.ring.status.StatusDocument;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,92 +30,79 @@ record StatusPage(NodeStatus now, Path data, String version) {
      * Returns what the operator reads of each node in each pass. The size of this page follows the number of
      * unreachable members, and not that of all members.
      */
-    Map<String, Object> brief() {
+    StatusDocument brief() {
         List<Member> members = now.view().stream()
                 .flatMap(view -> view.ring().members().values().stream().filter(each -> view.isAdmitted(each.id())))
                 .toList();
-        Map<String, Object> body = common();
-        body.put("hintedBytes", now.hints().stream().mapToLong(HintedFor::bytes).sum());
-        body.put(
-                "unreachable",
-                members.stream()
-                        .filter(member -> !now.view().orElseThrow().isReachable(member.id()))
-                        .map(member -> member.id().toString())
-                        .toList());
-        body.put(
-                LinkReport.STATUS_FIELD,
-                now.links().stream()
-                        .map(link -> report(link, now.owned())
-                                .toBriefMap(members.stream().map(Member::name).toList()))
-                        .toList());
-        body.put("disk", Map.of("state", now.diskState().name().toLowerCase(Locale.ROOT)));
-        return body;
+        StatusDocument page = common();
+        page.hintedBytes = now.hints().stream().mapToLong(HintedFor::bytes).sum();
+        page.unreachable = members.stream()
+                .filter(member -> !now.view().orElseThrow().isReachable(member.id()))
+                .map(member -> member.id().toString())
+                .toList();
+        page.links = now.links().stream()
+                .map(link -> report(link, now.owned())
+                        .toBriefMap(members.stream().map(Member::name).toList()))
+                .toList();
+        return page;
     }
 
-    private Map<String, Object> common() {
-        Map<String, Object> body = new LinkedHashMap<>();
-        body.put("name", now.name());
-        body.put("version", version);
-        body.put("commit", Build.COMMIT);
-        body.put("storeId", now.diskId().toString());
-        body.put("clusterId", now.clusterId());
-        body.put("incarnation", String.format("%016x", now.incarnation()));
-        body.put("ready", now.isReady());
+    private StatusDocument common() {
+        StatusDocument page = new StatusDocument();
+        page.name = now.name();
+        page.version = version;
+        page.commit = Build.COMMIT;
+        page.storeId = now.diskId().toString();
+        page.clusterId = now.clusterId();
+        page.incarnation = String.format("%016x", now.incarnation());
+        page.ready = now.isReady();
         now.quarantine().ifPresent(quarantine -> {
-            body.put("inDoubt", quarantine.reason());
-            body.put("inDoubtAdvice", quarantine.advice());
+            page.inDoubt = quarantine.reason();
+            page.inDoubtAdvice = quarantine.advice();
         });
-        body.put("epoch", now.ring().map(ring -> ring.epoch().number()).orElse(0L));
-        body.put("ringHash", now.ring().map(ring -> ring.hash().toString()).orElse(""));
-        body.put("hintsNeeded", now.holdsNeededHints());
+        page.epoch = now.ring().map(ring -> ring.epoch().number()).orElse(0L);
+        page.ringHash = now.ring().map(ring -> ring.hash().toString()).orElse("");
+        page.hintsNeeded = now.holdsNeededHints();
         TransferReport report = now.report();
-        body.put("hintsTotal", report.hintsTotal());
-        body.put("settled", report.settled());
-        body.put("unfilled", report.unfilled().size());
-        body.put("unfilledPartitions", report.unfilled());
-        body.put("sealed", report.isSealed());
-        body.put("treePairsDue", now.treePairsDue());
-        body.put("transferBytesLeft", report.bytesLeft());
-        body.put("transferBytesPerSecond", report.rate().bytesPerSecond());
-        body.put("transferReplicasPerSecond", report.rate().replicasPerSecond());
-        body.put("partitionBytes", now.partitionBytes());
-        return body;
+        page.hintsTotal = report.hintsTotal();
+        page.settled = report.settled();
+        page.unfilled = report.unfilled().size();
+        page.unfilledPartitions = report.unfilled();
+        page.sealed = report.isSealed();
+        page.treePairsDue = (long) now.treePairsDue();
+        page.transferBytesLeft = report.bytesLeft();
+        page.transferBytesPerSecond = report.rate().bytesPerSecond();
+        page.transferReplicasPerSecond = report.rate().replicasPerSecond();
+        page.partitionBytes = now.partitionBytes();
+        page.disk.state = now.diskState().name().toLowerCase(Locale.ROOT);
+        return page;
     }
 
-    Map<String, Object> whole() throws IOException {
-        Map<String, Object> body = common();
-        body.put("owned", now.owned());
-        Map<String, Object> hints = new LinkedHashMap<>();
+    StatusDocument whole() throws IOException {
+        StatusDocument page = common();
+        page.owned = now.owned();
+        Map<String, StatusDocument.Hints> hints = new LinkedHashMap<>();
         for (HintedFor kept : now.hints()) {
             hints.put(
                     kept.target().toString(),
-                    Map.of(
-                            "count", kept.hints(),
-                            "bestEffort", kept.bestEffort(),
-                            "bytes", kept.bytes(),
-                            "oldestSeconds", kept.oldestMillis() / 1000));
+                    new StatusDocument.Hints(
+                            kept.hints(), kept.bestEffort(), kept.bytes(), kept.oldestMillis() / 1000));
         }
-        body.put("hints", hints);
-        body.put("transfers", transfers(now.report()));
-        body.put("members", members());
-        body.put(
-                LinkReport.STATUS_FIELD,
-                now.links().stream()
-                        .map(link -> report(link, now.owned()).toMap())
-                        .toList());
+        page.hints = hints;
+        page.transfers = transfers(now.report());
+        page.members = members();
+        page.links = now.links().stream()
+                .map(link -> report(link, now.owned()).toMap())
+                .toList();
         FileStore disk = Files.getFileStore(data);
-        body.put(
-                "disk",
-                Map.of(
-                        "path", data.toString(),
-                        "totalBytes", disk.getTotalSpace(),
-                        "freeBytes", disk.getUsableSpace(),
-                        "dataBytes", databaseBytes(),
-                        "usedBytes", now.disk().usedBytes(),
-                        "capacityBytes", now.disk().capacityBytes(),
-                        "usedShare", now.disk().share(),
-                        "state", now.diskState().name().toLowerCase(Locale.ROOT)));
-        return body;
+        page.disk.path = data.toString();
+        page.disk.totalBytes = disk.getTotalSpace();
+        page.disk.freeBytes = disk.getUsableSpace();
+        page.disk.dataBytes = databaseBytes();
+        page.disk.usedBytes = now.disk().usedBytes();
+        page.disk.capacityBytes = now.disk().capacityBytes();
+        page.disk.usedShare = now.disk().share();
+        return page;
     }
 
     /** Returns the size of the database, without other files on the disk. */
@@ -144,35 +131,31 @@ record StatusPage(NodeStatus now, Path data, String version) {
                 link.reliesOn());
     }
 
-    private static List<Map<String, Object>> transfers(TransferReport report) {
-        List<Map<String, Object>> transfers = new ArrayList<>();
-        for (TransferProgress copy : report.transfers()) {
-            Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("partition", copy.partition());
-            entry.put("from", copy.from().toString());
-            entry.put("to", copy.to().toString());
-            entry.put("records", copy.records());
-            entry.put("bytes", copy.bytes());
-            entry.put("share", copy.share());
-            transfers.add(entry);
-        }
-        return transfers;
+    private static List<StatusDocument.Transfer> transfers(TransferReport report) {
+        return report.transfers().stream()
+                .map(copy -> new StatusDocument.Transfer(
+                        copy.partition(),
+                        copy.from().toString(),
+                        copy.to().toString(),
+                        copy.records(),
+                        copy.bytes(),
+                        copy.share()))
+                .toList();
     }
 
     /** The members of the ring, with their generations as gossip reports them. */
-    private List<Map<String, Object>> members() {
-        List<Map<String, Object>> members =
-                now.view().map(RingResource::members).orElse(List.of());
+    private List<MemberStatus> members() {
+        List<MemberStatus> members = now.view().map(RingResource::members).orElse(List.of());
         Map<String, MemberSeen> seen = new HashMap<>();
         now.members().forEach(member -> seen.put(member.record().diskId().toString(), member));
-        for (Map<String, Object> member : members) {
-            MemberSeen gossip = seen.get(String.valueOf(member.get("storeId")));
+        for (MemberStatus member : members) {
+            MemberSeen gossip = seen.get(member.storeId);
             if (gossip != null && gossip.record().isHeard()) {
-                member.put("life", gossip.record().generation().counter());
-                member.put("heardEpoch", gossip.record().ring().epoch());
+                member.life = gossip.record().generation().counter();
+                member.heardEpoch = gossip.record().ring().epoch();
                 gossip.sinceMillis()
                         .ifPresent(millis ->
-                                member.put("since", Instant.ofEpochMilli(millis).toString()));
+                                member.since = Instant.ofEpochMilli(millis).toString());
             }
         }
         return members;

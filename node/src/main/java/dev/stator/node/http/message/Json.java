@@ -1,11 +1,14 @@
 package dev.stator.node.http.message;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-/** Encodes maps and lists as JSON. Plain gets and puts do not use it. */
+/** Encodes maps, lists and documents as JSON. A document omits its null fields. Plain gets and puts do not use it. */
 public final class Json {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = new ObjectMapper()
+            .setDefaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS));
 
     private Json() {}
 
