@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** Runs jobs in their order, a limited number at a time. A job may end inside the call that begins it. */
 final class BoundedJobs {
-    /** A slow disk serves several reads in the time of one, and the queue of its reads keeps room for users. */
+    /** A slow disk serves several reads in the time of one, and the queue of its reads keeps room for clients. */
     private static final int READS_MAX = 4;
 
     private final int runningMax;

@@ -1,7 +1,7 @@
 package dev.stator.node.coordinator;
 
 /**
- * How many users' operations one shard may have under way: as many as end in good time. Further ones are refused at
+ * How many clients' operations one shard may have under way: as many as end in good time. Further ones are refused at
  * once, before anything is done, and not after their deadline (PROTOCOL §5).
  *
  * <ol>

@@ -11,8 +11,17 @@ import dev.stator.node.port.Clock;
  * @param isLast whether no other node is left: then this one coordinates even with little disk space
  */
 record Attempt(Clock.Ticks deadline, Clock.Ticks startBy, boolean askFirst, boolean asFallback, boolean isLast) {
-    /** The first attempt, at an owner that a user asked. */
+    /** The first attempt, at an owner that a client asked. */
     static Attempt first(Clock.Ticks deadline) {
-        return new Attempt(deadline, deadline, false, false, false);
+        return ofOwner(deadline, deadline);
+    }
+
+    /** An attempt at an owner that has not tried the write before, and after which another node may try it. */
+    static Attempt ofOwner(Clock.Ticks deadline, Clock.Ticks startBy) {
+        return new Attempt(deadline, startBy, /* askFirst= */ false, /* asFallback= */ false, /* isLast= */ false);
+    }
+
+    Attempt asLast() {
+        return new Attempt(deadline, startBy, askFirst, asFallback, /* isLast= */ true);
     }
 }

@@ -225,7 +225,7 @@ public final class Coordinator {
             return;
         }
         long epoch = view.ring().epoch().number();
-        if (!request.write().isIntact()) { // the sender still has what the user sent
+        if (!request.write().isIntact()) { // the sender still has what the client sent
             context.telemetry.count(Telemetry.Counter.CORRUPT);
             answer.accept(new Reply.NotMe(request.id(), Reply.Reason.DAMAGED, epoch));
             return;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * What a {@link WriteOperation} has decided, and will answer once W disks hold it.
  *
  * @param state of the key with the write
- * @param ack what the user has then seen
+ * @param ack what the client has then seen
  * @param at milliseconds since 1970
  * @param silentOwners have not answered, so that the write was decided without them (PROTOCOL rule 44)
  * @param hintHolders the fallbacks that keep a hint of the key

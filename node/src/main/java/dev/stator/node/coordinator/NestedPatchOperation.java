@@ -78,7 +78,8 @@ final class NestedPatchOperation {
             startBy = now.plusMillis((long) (DECIDING_SHARE * now.millisUntil(deadline)));
             watch(owner, call);
         }
-        call.send(owner, new Attempt(deadline, startBy, false, false, insists));
+        Attempt attempt = Attempt.ofOwner(deadline, startBy);
+        call.send(owner, insists ? attempt.asLast() : attempt);
     }
 
     private void watch(DiskId owner, ForwardCall call) {

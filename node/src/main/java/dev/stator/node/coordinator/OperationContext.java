@@ -3,7 +3,6 @@ package dev.stator.node.coordinator;
 import dev.stator.node.handoff.FullOwners;
 import dev.stator.node.handoff.HintAnswers;
 import dev.stator.node.handoff.HintBook;
-import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Feature;
 import dev.stator.node.message.Operation;
 import dev.stator.node.message.Reply;
@@ -27,12 +26,8 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
-import dev.stator.ring.Placement;
-import dev.stator.ring.PreferenceList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +36,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** What every operation of a shard works with: ports, records, and the present view of the cluster. */
@@ -60,17 +53,24 @@ final class OperationContext {
     private static final long ALIVE_PATIENCE_MILLIS = 2000;
 
     final CoordinatorSettings settings;
+    final WriteHolders holders;
+
+    // The ports.
     final Clock clock;
     final Timers timers;
     final Network network;
     final Telemetry telemetry;
     final ByteBudget values;
     final ByteBudget siblings;
+
+    // The data of the shard.
     final Records records;
     final HintBook hints;
     final FullOwners fullOwners;
     final Versioning versioning;
     final TombstoneHorizon horizon;
+
+    // What the operations in progress share.
     final Calls calls;
     final BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica;
     final RecentLatency latency = new RecentLatency(95, 256).assuming(5_000_000);
@@ -78,11 +78,14 @@ final class OperationContext {
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     final ReturningNodes returning;
-    private Clock.@Nullable Ticks fullUntil;
+
+    // Parts of the shard that are made after its coordinator, which then sets these.
     Consumer<Key> writeReport = key -> {};
     Predicate<Feature> hasOlderLink = feature -> false;
     LongSupplier renewalDelayMillis = () -> 0;
     BiPredicate<Integer, DiskId> mayHaveMissedWritesOf = (partition, owner) -> false;
+
+    private Clock.@Nullable Ticks fullUntil;
     private @Nullable ClusterView view;
 
     OperationContext(
@@ -96,6 +99,7 @@ final class OperationContext {
             Calls calls,
             BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica) {
         this.settings = settings;
+        this.holders = new WriteHolders(settings);
         this.clock = ports.clock();
         this.timers = ports.timers();
         this.network = ports.network();
@@ -215,120 +219,6 @@ final class OperationContext {
     /** The other owners that reads ask, the nearest first. */
     List<DiskId> otherReaders(Route route) {
         return route.view().othersByReach(route.readers(), network::roundTripMillis);
-    }
-
-    /**
-     * The nodes that may replace an owner: those in reach that own nothing of the key, in preference order. Those with
-     * little disk space come last (PROTOCOL §5). During a move, its two nodes follow: each is an owner in one set, and
-     * may replace an owner in the other. With strict quorums there are none.
-     */
-    Iterator<DiskId> fallbacks(Route route, Key key) {
-        return fallbacks(route, key, route.view()::isUsable);
-    }
-
-    private Iterator<DiskId> fallbacks(Route route, Key key, Predicate<DiskId> isUsable) {
-        ClusterView view = route.view();
-        Placement placement = route.placement();
-        if (!settings.isSloppy()) {
-            return Collections.emptyIterator();
-        }
-        Predicate<DiskId> isFallback = diskId -> view.isReachable(diskId)
-                && isUsable.test(diskId)
-                && !placement.writers().contains(diskId);
-        Predicate<DiskId> hasRoom = view::hasAmpleRoom;
-        Stream<DiskId> fallbacks = Stream.concat(
-                preferred(view, key).filter(hasRoom.and(isFallback)),
-                preferred(view, key).filter(hasRoom.negate().and(isFallback)));
-        if (placement.move().isPresent()) {
-            Placement.Move move = placement.move().get();
-            Stream<DiskId> moving = Stream.of(move.to(), move.from())
-                    .filter(diskId -> view.isReachable(diskId) && isUsable.test(diskId));
-            return Stream.concat(fallbacks, moving).iterator();
-        }
-        return fallbacks.iterator();
-    }
-
-    private static Stream<DiskId> preferred(ClusterView view, Key key) {
-        return StreamSupport.stream(
-                PreferenceList.of(view.ring(), key).fallbacks().spliterator(), false);
-    }
-
-    /** Why W nodes cannot keep the write: too few are in reach, or their disks are full. Null if they can. */
-    WriteOutcome.@Nullable Rejected refusal(Route route, ClientWrite write) {
-        ClusterView view = route.view();
-        int required = settings.writeQuorum();
-        Predicate<DiskId> isUsable = write.isDelete() ? view::isUsableForDeletes : view::isUsable;
-        int usable = usable(route, write.key(), isUsable);
-        if (usable >= required) {
-            return null;
-        }
-        boolean isForDisks = usable(route, write.key(), view::isUsableForDeletes) >= required;
-        return new WriteOutcome.Rejected(
-                isForDisks ? WriteOutcome.Why.DISK_FULL : WriteOutcome.Why.TOO_FEW_STORES, usable, required);
-    }
-
-    /** How many nodes must hold a write: W, or fewer while removed owners are replaced. */
-    int holdersNeeded(Route route) {
-        return PutDecision.ofOldOwners(
-                settings.writeQuorum(), route.placement(), route.view().ring().removed());
-    }
-
-    /** The refusal of a write whose questions too few nodes have answered, even if W seem to be in reach. */
-    WriteOutcome.Rejected tooFewAnswered(Key key) {
-        int required = settings.writeQuorum();
-        Route route = route(key);
-        int inReach = usable(route, key, route.view()::isReachable);
-        return new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, Math.min(inReach, required - 1), required);
-    }
-
-    /**
-     * How many nodes could take a copy, counted up to W: owners, and fallbacks if quorums are sloppy. During a move,
-     * the set with fewer nodes counts.
-     */
-    private int usable(Route route, Key key, Predicate<DiskId> isUsable) {
-        Placement placement = route.placement();
-        int required = settings.writeQuorum();
-        int old = required - holdersNeeded(route) + usable(route, key, placement.owners(), isUsable);
-        return placement.move().isEmpty() ? old : Math.min(old, usable(route, key, placement.newOwners(), isUsable));
-    }
-
-    private int usable(Route route, Key key, List<DiskId> owners, Predicate<DiskId> isUsable) {
-        int usable = count(owners, isUsable);
-        if (usable < settings.writeQuorum() && settings.isSloppy()) {
-            Iterator<DiskId> fallbacks = fallbacks(route, key, isUsable);
-            while (usable < settings.writeQuorum() && fallbacks.hasNext()) {
-                usable += owners.contains(fallbacks.next()) ? 0 : 1;
-            }
-        }
-        return usable;
-    }
-
-    private static int count(List<DiskId> disks, Predicate<DiskId> isUsable) {
-        int count = 0;
-        for (DiskId diskId : disks) {
-            count += isUsable.test(diskId) ? 1 : 0;
-        }
-        return count;
-    }
-
-    /**
-     * Why this node leaves the write to another one, before anything is done (PROTOCOL rule 8); null if it coordinates.
-     * With little disk space it leaves puts to others, and takes them only if all others refuse and the disk is not
-     * full. It never leaves deletes, and takes its turn for nested patches until the disk is full. With a wrong clock
-     * it leaves renewals, and writes that need a stamp (PROTOCOL rules 17 and 41).
-     */
-    Reply.@Nullable Reason reluctance(ClusterView view, ClientWrite write, Attempt attempt) {
-        if ((settings.keepsLastOnly() || write.operation().renews()) && view.isClockOff() && !attempt.isLast()) {
-            telemetry.count(Telemetry.Counter.CLOCK_OFF);
-            return Reply.Reason.CLOCK;
-        }
-        boolean hasRoom = view.coordinatesPuts(self())
-                || view.disk(self()).takesWrites() && (attempt.isLast() || write.isNestedPatch());
-        if (write.isDelete() || hasRoom) {
-            return null;
-        }
-        telemetry.count(Telemetry.Counter.DISK_SCARCE);
-        return Reply.Reason.DISK_FULL;
     }
 
     /**

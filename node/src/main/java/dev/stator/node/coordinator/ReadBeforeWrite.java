@@ -19,7 +19,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first phase of a {@link WriteOperation}: it asks other nodes which versions of the key they know, so that a write
@@ -45,9 +44,6 @@ final class ReadBeforeWrite implements WritePhase {
     /** Most owners that miss the hedge time answer within this time, so the fallbacks are not asked before. */
     private static final long FALLBACKS_AFTER_MILLIS = 50;
 
-    /** The phase ends so much before its time, so that the refusal reaches a forwarding node that still waits. */
-    private static final long MARGIN_MILLIS_MAX = 100;
-
     private record Call(DiskId node, boolean isOwner, Clock.Ticks begun) {}
 
     private final WriteScope scope;
@@ -57,11 +53,8 @@ final class ReadBeforeWrite implements WritePhase {
     private final ReadBeforeWriteDecision asked;
     private final Map<RequestId, Call> calls = new LinkedHashMap<>(4); // without a reply yet
     private final Deque<DiskId> notAsked = new ArrayDeque<>(2); // owners, the nearest first
-    private final boolean isShortTurn;
-    private final Clock.Ticks endsAt;
+    private final ReadBeforeWriteTimes times;
     private Timers.Timer timer = Timers.Timer.NONE;
-    private Clock.@Nullable Ticks nextRoundAt; // null until the hedge time
-    private Clock.@Nullable Ticks goesOnAt; // null until the write may go on without answers
     private boolean isStopped;
 
     ReadBeforeWrite(WriteScope scope, ReadPlan plan, Next next) {
@@ -70,9 +63,7 @@ final class ReadBeforeWrite implements WritePhase {
         this.plan = plan;
         this.next = next;
         this.asked = new ReadBeforeWriteDecision(plan.others());
-        this.isShortTurn = 2 * untilStartBy() < scope.remainingMillis();
-        long marginMillis = isShortTurn ? untilStartBy() / 4 : Math.min(MARGIN_MILLIS_MAX, untilStartBy() / 10);
-        this.endsAt = scope.attempt().startBy().plusMillis(-marginMillis);
+        this.times = new ReadBeforeWriteTimes(scope.attempt().startBy(), untilStartBy(), scope.remainingMillis());
     }
 
     void start() {
@@ -158,7 +149,7 @@ final class ReadBeforeWrite implements WritePhase {
 
     private void hedge() {
         Clock.Ticks now = context.clock.monotonic();
-        nextRoundAt = now.plusMillis(context.resendMillis());
+        times.nextRoundAt(now.plusMillis(context.resendMillis()));
         if (isDone()) {
             next.decide(plan, asked);
             return;
@@ -168,38 +159,33 @@ final class ReadBeforeWrite implements WritePhase {
         if (silentOwners().stream().noneMatch(scope.route().view()::isReachable)) {
             askFallbacks();
         } else {
-            nextRoundAt = now.plusMillis(Math.min(FALLBACKS_AFTER_MILLIS, untilStartBy() / 4));
+            times.nextRoundAt(now.plusMillis(Math.min(FALLBACKS_AFTER_MILLIS, untilStartBy() / 4)));
         }
-        review(nextRoundAt);
+        review();
     }
 
-    /** Runs after each answer from the hedge time on, and whenever one of the three times has come. */
-    private void review(Clock.Ticks roundAt) {
+    /** Runs after each answer from the hedge time on, and whenever one of the {@link #times} has come. */
+    private void review() {
         timer.cancel();
         Clock.Ticks now = context.clock.monotonic();
         boolean mayGoOn = mayGoOn();
-        if (mayGoOn && goesOnAt == null) {
-            goesOnAt = now.plusMillis(patienceMillis());
+        if (mayGoOn && !times.hasPatienceBegun()) {
+            times.patienceEndsAt(now.plusMillis(patienceMillis()));
         }
-        long untilGoingOn = mayGoOn && goesOnAt != null ? now.millisUntil(goesOnAt) : Long.MAX_VALUE;
-        long untilEnd = now.millisUntil(endsAt);
-        boolean isLastChance = untilEnd <= 0 && (!isShortTurn || asked.isEnough());
-        if (isDone() || mayGoOn && (untilGoingOn <= 0 || isLastChance)) {
-            next.decide(plan, asked);
-        } else if (untilEnd <= 0) {
-            refuse();
-        } else if (now.millisUntil(roundAt) <= 0) {
-            nextRoundAt = now.plusMillis(context.resendMillis());
-            askAgain();
-            review(nextRoundAt);
-        } else {
-            long millis = Math.min(now.millisUntil(roundAt), Math.min(untilGoingOn, untilEnd));
-            timer = context.timers.after(millis, () -> review(roundAt));
+        switch (isDone() ? ReadBeforeWriteTimes.Step.GO_ON : times.step(now, mayGoOn, asked.isEnough())) {
+            case GO_ON -> next.decide(plan, asked);
+            case REFUSE -> refuse();
+            case ASK_AGAIN -> {
+                times.nextRoundAt(now.plusMillis(context.resendMillis()));
+                askAgain();
+                timer = context.timers.after(times.waitMillis(now, mayGoOn), this::review);
+            }
+            case WAIT -> timer = context.timers.after(times.waitMillis(now, mayGoOn), this::review);
         }
     }
 
     private boolean isDone() {
-        boolean isCleanupWaiting = asked.awaitsFurtherOwners() && nextRoundAt == null;
+        boolean isCleanupWaiting = asked.awaitsFurtherOwners() && !times.haveRoundsBegun();
         return asked.isEnough() && asked.isConclusive() && asked.awaitedOwners().isEmpty() && !isCleanupWaiting;
     }
 
@@ -207,7 +193,7 @@ final class ReadBeforeWrite implements WritePhase {
     private boolean mayGoOn() {
         int ownAnswer = scope.isOwner() ? 1 : 0;
         return asked.isEnough()
-                || 1 + asked.answeringNodes() >= context.holdersNeeded(scope.route())
+                || 1 + asked.answeringNodes() >= context.holders.needed(scope.route())
                 || scope.attempt().askFirst()
                 || plan.needsQuorum() && asked.answered() + ownAnswer < context.settings.readQuorum();
     }
@@ -230,7 +216,7 @@ final class ReadBeforeWrite implements WritePhase {
         if (scope.attempt().deadline().isAfter(scope.attempt().startBy())) {
             next.decline(Reply.Reason.LATE);
         } else {
-            next.end(context.tooFewAnswered(scope.key()));
+            next.end(context.holders.tooFewAnswered(context.route(scope.key()), scope.key()));
         }
     }
 
@@ -254,7 +240,7 @@ final class ReadBeforeWrite implements WritePhase {
 
     private void askFallbacks() {
         if (!mayGoOn()) {
-            Iterator<DiskId> fallbacks = context.fallbacks(context.route(scope.key()), scope.key());
+            Iterator<DiskId> fallbacks = context.holders.fallbacks(context.route(scope.key()), scope.key());
             for (int i = 0; i < FALLBACKS_MAX && fallbacks.hasNext(); i++) {
                 DiskId fallback = fallbacks.next();
                 if (!fallback.equals(context.self()) && isDue(fallback)) {
@@ -311,8 +297,8 @@ final class ReadBeforeWrite implements WritePhase {
         } else if (reply instanceof Reply.Refused refused && refused.reason() == Reply.Reason.UNKNOWN_REQUEST) {
             asked.addOfFallback(from, KeyState.EMPTY); // an older release takes hints, although it does not show them
         }
-        if (nextRoundAt != null) {
-            review(nextRoundAt);
+        if (times.haveRoundsBegun()) {
+            review();
         } else if (isDone() || calls.isEmpty()) {
             hedge();
         }

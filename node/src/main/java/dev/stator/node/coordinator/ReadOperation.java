@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Only the first of the R reads the values. If that is this node and its record is in memory, the others get its
  *       digest, and answer "same" if theirs is equal. Otherwise they send their metadata, which counts as their answer
  *       once the bytes of all that it adds are here. An owner with other versions is asked again, for its record.
- *   <li>R answers are merged, and the user gets the result, with a tombstone for each value that has expired.
+ *   <li>R answers are merged, and the client gets the result, with a tombstone for each value that has expired.
  *   <li>Owners that answered less, or answer later, are repaired in the background. After a get of large values, later
  *       answers are ignored. A get without {@link ByteBudget} for its values is refused.
  * </ol>

@@ -85,7 +85,7 @@ final class ReplicaWrites implements WritePhase {
                 context.settings.isSloppy(),
                 route.placement(),
                 route.view().ring().removed());
-        this.fallbacks = new FallbackAssignment(() -> context.fallbacks(route, key));
+        this.fallbacks = new FallbackAssignment(() -> context.holders.fallbacks(route, key));
         boolean areOwnersEnough = countAble(route.placement().owners()) >= decision.required()
                 && countAble(route.placement().newOwners()) >= decision.required();
         this.stage = areOwnersEnough ? Stage.OWNERS_COUNT : Stage.HINTS_COUNT;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * How much a key may hold of concurrent writes (PROTOCOL rule 13). All stored values count, also those of an object,
- * which users see as one value. A put or a whole object is refused if the values that it leaves reach a limit, unless
+ * which clients see as one value. A put or a whole object is refused if the values that it leaves reach a limit, unless
  * it replaces at least as much as it adds. Pure.
  *
  * @param replacesExpired whether a write at the limit replaces what has expired, since this node's clock is right

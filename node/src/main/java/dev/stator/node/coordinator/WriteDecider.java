@@ -155,7 +155,7 @@ final class WriteDecider implements WritePhase, RecordReader {
         if (next.mayBeApplied()) { // an owner knew this write, and has forgotten it since
             next.end(context.indeterminate(0));
         } else if (scope.attempt().askFirst() && !asked.isEnough()) {
-            next.end(context.tooFewAnswered(scope.key()));
+            next.end(context.holders.tooFewAnswered(context.route(scope.key()), scope.key()));
         }
         return !isStopped;
     }

@@ -6,6 +6,7 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,12 +77,14 @@ final class WriteOperation implements WritePhase.Next {
             }
             context.telemetry.count(Telemetry.Counter.FALLBACK);
         }
-        WriteOutcome refusal = context.refusal(scope.route(), scope.write());
-        Reply.Reason reluctance = context.reluctance(scope.route().view(), scope.write(), attempt);
+        WriteOutcome refusal = context.holders.refusal(scope.route(), scope.write());
+        Optional<Reluctance> reluctance =
+                Reluctance.of(context.settings, scope.route().view(), scope.write(), attempt);
         if (refusal != null) {
             end(refusal);
-        } else if (reluctance != null) {
-            decline(reluctance);
+        } else if (reluctance.isPresent()) {
+            context.telemetry.count(reluctance.get().counter);
+            decline(reluctance.get().reason);
         } else {
             ask(ReadPlan.of(context.settings, scope.write(), attempt, scope.isOwner()));
         }

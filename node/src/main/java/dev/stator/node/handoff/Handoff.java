@@ -139,7 +139,7 @@ public final class Handoff {
             return;
         }
         if (pass == null) {
-            if (!book.isCounted() || book.isEmpty() || nextPass.isAfter(clock.monotonic())) {
+            if (!book.isLoaded() || book.isEmpty() || nextPass.isAfter(clock.monotonic())) {
                 return;
             }
             pass = new HintPass(book, this::resume);

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * durable like any other. One loop, unless a method says otherwise.
  *
  * <ol>
- *   <li>After a start the table is counted first. Until then no hint is taken in or dropped. An unreadable hint counts
+ *   <li>After a start the book is loaded first, by a scan of its table. Until then no hint is taken in or dropped. An
+ *   unreadable hint counts
  *       for the sweep number 0 until it can be read.
  *   <li>Hints beyond the limit in bytes are refused. The sender tries another node (FAILURES 47).
  *   <li>{@link #forget} drops a hint only if it still has the state that all owners hold.
@@ -85,11 +86,11 @@ public final class HintBook {
     private final HintDrain drain;
     private final NavigableMap<Integer, Amount> amounts = new TreeMap<>();
     private final CountedKeys counted = new CountedKeys();
-    private final Set<Key> unread = new HashSet<>(); // counted though they could not be read
+    private final Set<Key> unread = new HashSet<>(); // in the sums, though they could not be read
     private volatile Map<Integer, Amount> shown = Map.of(); // for other threads
     private long bytes;
     private int weak;
-    private volatile boolean isCounted;
+    private volatile boolean isLoaded;
     private boolean isSealed;
 
     /**
@@ -110,19 +111,19 @@ public final class HintBook {
     }
 
     public void start() {
-        count(Span.ALL, null);
+        load(Span.ALL, null);
     }
 
-    private void count(Span span, @Nullable Key after) {
+    private void load(Span span, @Nullable Key after) {
         storage.scan(Table.HINTS, span, after, PAGE, scan -> {
             if (scan instanceof Storage.Scan.Page page) {
                 for (Storage.Entry entry : page.entries()) {
                     if (entry.key().partition(partitions) % shards == shard) {
-                        countIn(entry);
+                        takeIn(entry);
                     }
                 }
-                page.resumeAfter().ifPresentOrElse(last -> countBehind(span, last), this::endCount);
-            } else { // begins again later: half a count is useless
+                page.resumeAfter().ifPresentOrElse(last -> loadBehind(span, last), this::endLoading);
+            } else { // begins again later: half a book is useless
                 amounts.clear();
                 counted.clear();
                 unread.clear();
@@ -135,24 +136,24 @@ public final class HintBook {
     }
 
     /** Skips the partitions of other shards. A scan for each own partition would take longer where hints are few. */
-    private void countBehind(Span span, Key last) {
+    private void loadBehind(Span span, Key last) {
         int reached = last.partition(partitions);
         int own = reached + Math.floorMod(shard - reached, shards);
         if (own == reached) {
-            count(span, last);
+            load(span, last);
         } else if (own < partitions) {
-            count(new Span(Span.of(own, partitions).first(), span.last()), null);
+            load(new Span(Span.of(own, partitions).first(), span.last()), null);
         } else {
-            endCount();
+            endLoading();
         }
     }
 
-    private void endCount() {
+    private void endLoading() {
         publish();
-        isCounted = true;
+        isLoaded = true;
     }
 
-    private void countIn(Storage.Entry entry) {
+    private void takeIn(Storage.Entry entry) {
         if (entry.record() instanceof Storage.Lookup.Found found) {
             Mark mark = found.record().mark();
             drain.taken(mark.born());
@@ -164,8 +165,8 @@ public final class HintBook {
         }
     }
 
-    /** Corrects the count for a hint that was unreadable when it was counted. */
-    private void recount(Key key, StoredRecord read) {
+    /** Corrects the sums for a hint that was unreadable when the book was loaded. */
+    private void correct(Key key, StoredRecord read) {
         if (unread.remove(key)) {
             drain.taken(read.mark().born());
             drain.gone(UNREAD.born());
@@ -193,7 +194,7 @@ public final class HintBook {
 
         @Override
         public void replaced(Key key, StoredRecord before, StoredRecord after, List<Change> batch) {
-            recount(key, before);
+            correct(key, before);
             if (isNone(before) && !isNone(after)) {
                 drain.taken(after.mark().born());
             }
@@ -220,7 +221,7 @@ public final class HintBook {
         Amount before = amounts.get(partition);
         Clock.Ticks now = clock.monotonic();
         Amount after = (before == null ? new Amount(0, 0, 0, now, now) : before)
-                .plus(hints, moreWeak, more, isCounted ? now.plusMillis(DELIVERY_MILLIS) : now);
+                .plus(hints, moreWeak, more, isLoaded ? now.plusMillis(DELIVERY_MILLIS) : now);
         if (after.hints() == 0) {
             amounts.remove(partition);
         } else {
@@ -244,12 +245,12 @@ public final class HintBook {
     }
 
     public boolean hasRoom() {
-        return isCounted && !isSealed && bytes < bytesMax;
+        return isLoaded && !isSealed && bytes < bytesMax;
     }
 
-    /** Have the hints of an earlier generation been counted? */
-    public boolean isCounted() {
-        return isCounted;
+    /** Does the book know the hints that earlier processes have left? */
+    public boolean isLoaded() {
+        return isLoaded;
     }
 
     boolean isEmpty() {
@@ -264,18 +265,19 @@ public final class HintBook {
         return weak;
     }
 
-    public boolean isAnyCounted(int partition) {
+    /** Might an acknowledged write of the partition rest on a hint here? It might until the book is loaded. */
+    public boolean mayHaveCounted(int partition) {
         Amount amount = amounts.get(partition);
-        return amount != null && amount.isAnyCounted();
+        return !isLoaded || amount != null && amount.isAnyCounted();
     }
 
     public void adopt(long sweep) {
         drain.adopt(sweep);
     }
 
-    /** The largest sweep number that is drained here; 0 until the hints of an earlier generation are counted. */
+    /** The largest sweep number that is drained here; 0 until the book is loaded. */
     long drained() {
-        return isCounted ? drain.drained(clock.monotonic()) : 0;
+        return isLoaded ? drain.drained(clock.monotonic()) : 0;
     }
 
     /** @return how long the loop has been awake since the last tick, in milliseconds */
@@ -303,7 +305,7 @@ public final class HintBook {
      */
     public boolean isAnyNeeded(ClusterView view, int writeQuorum) {
         Clock.Ticks now = clock.monotonic();
-        return !isCounted
+        return !isLoaded
                 || shown.entrySet().stream()
                         .filter(partition -> partition.getValue().isAnyCounted())
                         .anyMatch(

@@ -33,7 +33,7 @@ final class HintExpiry {
     }
 
     void pass() {
-        if (!isPassing && book.isCounted() && book.weakHints() > 0) {
+        if (!isPassing && book.isLoaded() && book.weakHints() > 0) {
             isPassing = true;
             scan(book.partitionFrom(0), null);
         }

@@ -74,7 +74,7 @@ public final class Shard {
         void changed(DiskId peer, boolean isSlow);
     }
 
-    /** Users' operations under way, and the limit from which on more are refused. */
+    /** Clients' operations under way, and the limit from which on more are refused. */
     public record Load(int underWay, int underWayMax) {}
 
     private static final long PACE_EVERY_MILLIS = 1000;
@@ -249,8 +249,7 @@ public final class Shard {
 
     /** Most fallbacks keep no hint of a partition, and need no scan to say so. */
     private void serveKeys(KeysRequest question, Consumer<Reply> answer) {
-        boolean isNoneCounted = hints.isCounted() && !hints.isAnyCounted(question.partition());
-        if (question.isForHints() && question.count() == 1 && isNoneCounted) {
+        if (question.isForHints() && question.count() == 1 && !hints.mayHaveCounted(question.partition())) {
             answer.accept(new Reply.Keys(question.id(), List.of(), Optional.empty()));
         } else {
             listing.serve(question, answer);
@@ -417,7 +416,7 @@ public final class Shard {
 
     /** Publishes the hints first: a reader that sees the seal must see all of them. */
     private void reviewSeal() {
-        if (hints.isSealed() && !isSealed && hints.isCounted() && settled != null && hasLeftAll(settled)) {
+        if (hints.isSealed() && !isSealed && hints.isLoaded() && settled != null && hasLeftAll(settled)) {
             hints.publish();
             isSealed = true;
         }
@@ -568,7 +567,7 @@ public final class Shard {
 
         @Override
         public boolean mayHaveUndeliveredHints(int partition) {
-            return !hints.isCounted() || hints.isAnyCounted(partition);
+            return hints.mayHaveCounted(partition);
         }
 
         @Override
@@ -577,7 +576,7 @@ public final class Shard {
         }
 
         @Override
-        public int usersUnderWay() {
+        public int clientRequestsUnderWay() {
             return coordinator.underWay();
         }
     }

@@ -11,7 +11,7 @@ import dev.stator.ring.DiskId;
  *     13)
  * @param maxSiblings how many versions a key may show before puts that replace none are refused
  * @param cacheBytes memory for the record cache
- * @param operationsMax how many users' operations may be under way before more are refused
+ * @param operationsMax how many clients' operations may be under way before more are refused
  * @param transfersMax how many partitions are copied to the node at a time, over all shards
  * @param hintBytesMax how many bytes of hints this shard may keep
  */

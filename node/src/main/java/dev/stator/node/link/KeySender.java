@@ -40,7 +40,7 @@ final class KeySender {
     private static final long BATCH_BYTES_MAX = 1 << 20;
     private static final int PER_STATE_BYTES = 512;
     private static final int ATTEMPTS_MAX = 3;
-    /** A user's write waits behind no more keys of a scan. */
+    /** A client's write waits behind no more keys of a scan. */
     private static final int SCANNED_MAX = 256;
 
     private static final long GATHER_MILLIS = 10;

@@ -32,7 +32,7 @@ final class Link implements Destination {
     /** A failure explains the lag for so long, which is longer than a request takes to fail. */
     private static final long FAILURE_SHOWN_MILLIS = 12_000;
 
-    /** Further keys are left to the comparison, which yields to users as a queue does not. */
+    /** Further keys are left to the comparison, which yields to clients as a queue does not. */
     private static final int WAITING_WHILE_DOWN_MAX = 256;
 
     /** After so many welcomes with an old sweep number the whole store has gone back, and not one node that left it. */

@@ -73,8 +73,8 @@ final class LinkContext {
         return view;
     }
 
-    boolean hasUsers() {
-        return pace.hasUsers();
+    boolean hasClients() {
+        return pace.hasClients();
     }
 
     /** Runs {@code next} once the background budget has paid for keys that go from one store to the other. */
@@ -92,7 +92,7 @@ final class LinkContext {
                 settings.keepsLastOnly(),
                 adopted,
                 isActive && drained > 0,
-                hasUsers(),
+                hasClients(),
                 ports.clock().wall().millis());
     }
 

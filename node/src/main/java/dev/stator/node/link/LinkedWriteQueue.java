@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets the states from linked stores take turns, so that they yield to users. While users are served, few states are
- * under way at a time; the sender sees slow answers, and sends less. Neighbouring states of a backlog go to
- * their owners as a run, which counts as one. If a run is not kept, its states go one by one.
+ * Lets the states from linked stores take turns, so that they yield to clients. While clients are served, few states
+ * are under way at a time; the sender sees slow answers, and sends less. Neighbouring states of a backlog go to their
+ * owners as a run, which counts as one. If a run is not kept, its states go one by one.
  */
 final class LinkedWriteQueue {
     private static final long BYTES_MAX = 16 << 20; // for all shards of a node together
     private static final int PER_STATE_BYTES = 512;
     private static final int UNDER_WAY_MAX = 128;
-    private static final int UNDER_WAY_BESIDE_USERS = 8;
+    private static final int UNDER_WAY_BESIDE_CLIENTS = 8;
     private static final long UNDER_WAY_BYTES_MAX = 1 << 20;
 
-    private static final int RUN_RECORDS_BESIDE_USERS = 32;
+    private static final int RUN_RECORDS_BESIDE_CLIENTS = 32;
     private static final long RUN_BYTES_MAX = 256 << 10;
 
     private record Waiting(
@@ -84,9 +84,9 @@ final class LinkedWriteQueue {
 
     private void resume() {
         isResuming = false;
-        int most = !context.hasUsers()
+        int most = !context.hasClients()
                 ? UNDER_WAY_MAX
-                : Math.min(UNDER_WAY_MAX, UNDER_WAY_BESIDE_USERS + context.shard.usersUnderWay());
+                : Math.min(UNDER_WAY_MAX, UNDER_WAY_BESIDE_CLIENTS + context.shard.clientRequestsUnderWay());
         int free = most - underWay;
         while (free > 0 && underWayBytes < UNDER_WAY_BYTES_MAX && !waiting.isEmpty()) {
             Waiting next = remove();
@@ -108,7 +108,7 @@ final class LinkedWriteQueue {
 
     /** Takes the states that follow this one in its partition and in its request. */
     private List<Waiting> runFrom(Waiting first) {
-        int recordsMax = context.hasUsers() ? RUN_RECORDS_BESIDE_USERS : Request.WriteRun.RECORDS_MAX;
+        int recordsMax = context.hasClients() ? RUN_RECORDS_BESIDE_CLIENTS : Request.WriteRun.RECORDS_MAX;
         List<Waiting> run = new ArrayList<>(List.of(first));
         long bytes = first.bytes();
         while (run.size() < recordsMax

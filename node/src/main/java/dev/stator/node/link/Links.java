@@ -141,7 +141,7 @@ public final class Links {
         context.adopted = sweep;
     }
 
-    /** A user's write of this key has ended at its coordinator (PROTOCOL rule 23). */
+    /** A client's write of this key has ended at its coordinator (PROTOCOL rule 23). */
     public void written(Key key) {
         if (linkSet != 0) {
             int partition = partitionOf(key);

@@ -25,5 +25,5 @@ public interface LocalShard {
     /** A number that grows with each change of a record. */
     long recordWrites();
 
-    int usersUnderWay();
+    int clientRequestsUnderWay();
 }

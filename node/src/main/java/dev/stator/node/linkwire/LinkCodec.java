@@ -158,7 +158,7 @@ final class LinkCodec {
         sink.varint(profile.partitions()).flag(profile.keepsLastOnly());
         return sink.varint(profile.sweep())
                 .flag(profile.isSweepSure())
-                .flag(profile.hasUsers())
+                .flag(profile.hasClients())
                 .int64(profile.wallMillis());
     }
 

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists keys, for one shard: pages for users, which begin here and ask the shards of all partitions, stretches of this
- * shard's partitions, and answers for other owners. Few pages are gathered at a time, and others wait.
+ * Lists keys, for one shard: pages for clients, which begin here and ask the shards of all partitions, stretches of
+ * this shard's partitions, and answers for other owners. Few pages are gathered at a time, and others wait.
  */
 public final class Listing {
     private static final int PAGES_MAX = 4;

@@ -9,12 +9,12 @@ import dev.stator.ring.Key;
 import java.util.Optional;
 
 /**
- * A user's write of one key.
+ * A client's write of one key.
  *
  * @param ttlMillis counts from {@link #timeOr}; 0 if what the write makes does not expire
  * @param bytes the value of a put, or the body of a patch; empty otherwise
- * @param identity made from the user's writeId or a random one
- * @param context what the user has seen; empty for a plain write, which replaces all that was acknowledged (PROTOCOL
+ * @param identity made from the client's writeId or a random one
+ * @param context what the client has seen; empty for a plain write, which replaces all that was acknowledged (PROTOCOL
  *     §1)
  * @param takenIn when a node took the write in, in milliseconds since 1970 by that node's clock; 0 if unknown
  */

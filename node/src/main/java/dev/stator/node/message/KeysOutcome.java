@@ -8,7 +8,7 @@ public sealed interface KeysOutcome permits KeysOutcome.Page, ReadOutcome.Quorum
     /**
      * @param keys the keys that have a value, perhaps none
      * @param next where the next page begins; empty at the end of the ring
-     * @param incomplete why the page may lack acknowledged keys, as a sentence for users (PROTOCOL rule 36)
+     * @param incomplete why the page may lack acknowledged keys, as a sentence for clients (PROTOCOL rule 36)
      */
     record Page(List<Reply.KeyRecord> keys, Optional<KeysQuery.Place> next, Optional<String> incomplete)
             implements KeysOutcome {

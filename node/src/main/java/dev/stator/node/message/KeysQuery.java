@@ -4,7 +4,7 @@ import dev.stator.ring.Key;
 import java.util.Optional;
 
 /**
- * A user's question for one page of keys, in the order of the ring: by partition, position and key.
+ * A client's question for one page of keys, in the order of the ring: by partition, position and key.
  *
  * @param prefix of the wanted keys; empty for all keys
  * @param from where the page begins

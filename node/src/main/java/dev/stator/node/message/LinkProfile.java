@@ -6,11 +6,11 @@ package dev.stator.node.message;
  * @param keepsLastOnly whether the store is LastWriteWins
  * @param sweep the sweep number that the node has adopted
  * @param isSweepSure whether the node has heard all members, so that the number is that of its store
- * @param hasUsers whether the node has served a user a moment ago
+ * @param hasClients whether the node has served a client a moment ago
  * @param wallMillis the node's clock
  */
 public record LinkProfile(
-        int partitions, boolean keepsLastOnly, long sweep, boolean isSweepSure, boolean hasUsers, long wallMillis) {
+        int partitions, boolean keepsLastOnly, long sweep, boolean isSweepSure, boolean hasClients, long wallMillis) {
     public LinkProfile {
         if (partitions < 1 || Integer.bitCount(partitions) != 1) {
             throw new IllegalArgumentException("partitions must be a power of two, not " + partitions);

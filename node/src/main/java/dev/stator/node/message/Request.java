@@ -125,7 +125,7 @@ public sealed interface Request extends Message {
     record Hint(RequestId id, Fence fence, Key key, int timeoutMillis, KeyState state) implements ToReplica {}
 
     /**
-     * A user's write, sent by a node that does not coordinate it (PROTOCOL rule 8). Answered by {@link Reply.Outcome}
+     * A client's write, sent by a node that does not coordinate it (PROTOCOL rule 8). Answered by {@link Reply.Outcome}
      * or {@link Reply.NotMe}.
      *
      * @param startByMillis how long after sending the receiver may still take the key; afterwards the sender asks

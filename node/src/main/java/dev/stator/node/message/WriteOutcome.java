@@ -12,7 +12,7 @@ public sealed interface WriteOutcome {
     /**
      * W distinct disks hold the write.
      *
-     * @param context what the user has now seen
+     * @param context what the client has now seen
      * @param identity of the write, and the ETag if the key shows only this version; after a patch or a touch, the ETag
      * @param siblings how many versions the key shows at the coordinator
      * @param owners how many of the disks are owners'; {@code hinted} counts the others

@@ -1,8 +1,8 @@
 package dev.stator.node.port;
 
 /**
- * Limits the bytes per second that the background work of a node reads and sends, by the latency of its users. Without
- * users there is no limit. Any thread; never blocks for long, and never throws.
+ * Limits the bytes per second that the background work of a node reads and sends, by the latency of its clients.
+ * Without clients there is no limit. Any thread; never blocks for long, and never throws.
  */
 public interface BackgroundBudget {
     long UNLIMITED = Long.MAX_VALUE;
@@ -15,12 +15,12 @@ public interface BackgroundBudget {
         return Math.max(records * RECORD_BYTES_MIN, valueBytes);
     }
 
-    /** The latency of users' requests above which background work always slows down. */
+    /** The latency of clients' requests above which background work always slows down. */
     long targetNanos();
 
     /**
-     * Takes the number of users' requests that have ended since the last call, how many of them were slow, and how many
-     * of those were very slow.
+     * Takes the number of clients' requests that have ended since the last call, how many of them were slow, and how
+     * many of those were very slow.
      */
     void observed(int requests, int slow, int verySlow);
 
@@ -32,8 +32,8 @@ public interface BackgroundBudget {
 
     long bytesPerSecond();
 
-    /** Has this node served users a moment ago? */
-    default boolean hasUsers() {
+    /** Has this node served clients a moment ago? */
+    default boolean hasClients() {
         return bytesPerSecond() != UNLIMITED;
     }
 
@@ -43,6 +43,6 @@ public interface BackgroundBudget {
     /** Were too many requests very slow in the last seconds, so that some may reach their timeout? */
     boolean isOverloaded();
 
-    /** Is there so little background work that the latency of users is their own? */
+    /** Is there so little background work that the latency of clients is their own? */
     boolean isQuiet();
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
  * background pass. The work runs in small steps, so that requests are served between two.
  *
  * <p>A move has a share of the time instead, since an overloaded store needs its new node, and a missing replica
- * matters more than latency. While users wait too long, a move pauses after each step for as long as the step took.
+ * matters more than latency. While clients wait too long, a move pauses after each step for as long as the step took.
  * While they are very slow, which is {@value #VERY_SLOW_TARGETS} times the target, the pause is {@value
  * #OVERLOADED_PAUSE_FACTOR} times as long, since they may otherwise reach their timeout.
  *
@@ -18,7 +18,7 @@ public final class BackgroundPace {
     private static final long BUSY_PAUSE_MILLIS = 10;
     private static final int PAGE_BYTES_MIN = 32 << 10;
     private static final int PAGE_BYTES_MAX = 1 << 20;
-    private static final int MOVE_PAGE_BYTES_BESIDE_USERS = 256 << 10;
+    private static final int MOVE_PAGE_BYTES_BESIDE_CLIENTS = 256 << 10;
     private static final long MOVE_PAUSE_MILLIS_MAX = 1_000;
     private static final int VERY_SLOW_TARGETS = 10;
     private static final int OVERLOADED_PAUSE_FACTOR = 15;
@@ -44,7 +44,7 @@ public final class BackgroundPace {
         this.slowNanos = budget.targetNanos();
     }
 
-    /** A user's request has ended after that long. */
+    /** A client's request has ended after that long. */
     public void served(long nanos, long nowNanos) {
         requests++;
         slow += nanos > slowNanos ? 1 : 0;
@@ -69,17 +69,17 @@ public final class BackgroundPace {
         slowNanos = Math.min(target, p99 + Math.max(SLACK_NANOS_MIN, (long) (p99 * (target / DOUBLING_TARGET_NANOS))));
     }
 
-    /** Has this node served users a moment ago? */
-    public boolean hasUsers() {
-        return budget.hasUsers();
+    /** Has this node served clients a moment ago? */
+    public boolean hasClients() {
+        return budget.hasClients();
     }
 
-    /** Do users wait too long for this node? */
+    /** Do clients wait too long for this node? */
     public boolean isBusy() {
         return budget.isBusy();
     }
 
-    /** The size of a step that delays users little. */
+    /** The size of a step that delays clients little. */
     public Storage.PageLimit page(int entriesMax) {
         long bytes = Math.max(PAGE_BYTES_MIN, Math.min(PAGE_BYTES_MAX, budget.bytesPerSecond() / PAGES_PER_SECOND));
         long entries =
@@ -89,9 +89,9 @@ public final class BackgroundPace {
 
     /** The size of a step of a move. */
     public Storage.PageLimit movePage(int entriesMax) {
-        int bytes = hasUsers() ? MOVE_PAGE_BYTES_BESIDE_USERS : PAGE_BYTES_MAX;
+        int bytes = hasClients() ? MOVE_PAGE_BYTES_BESIDE_CLIENTS : PAGE_BYTES_MAX;
         return new Storage.PageLimit(
-                hasUsers() ? Math.min(entriesMax, (int) (bytes / BackgroundBudget.RECORD_BYTES_MIN)) : entriesMax,
+                hasClients() ? Math.min(entriesMax, (int) (bytes / BackgroundBudget.RECORD_BYTES_MIN)) : entriesMax,
                 bytes);
     }
 
@@ -102,7 +102,7 @@ public final class BackgroundPace {
         timers.after(Math.min(MOVE_PAUSE_MILLIS_MAX, factor * tookNanos / 1_000_000), step);
     }
 
-    /** Runs a step that costs the budget nothing after other work, and a little later while users wait. */
+    /** Runs a step that costs the budget nothing after other work, and a little later while clients wait. */
     public void next(Runnable step) {
         timers.after(isBusy() ? BUSY_PAUSE_MILLIS : 0, step);
     }

@@ -54,8 +54,7 @@ public final class Records {
     private final Table table;
     private final Telemetry telemetry;
     private final RecordCache cache;
-    private final LookupOdds odds = new LookupOdds();
-    private final LookupOdds metadataOdds = new LookupOdds();
+    private final DiskReads disk;
     private final RecordCompanion companion;
     private final Map<Key, Pending> pending = new HashMap<>();
     private final Map<Key, List<Taker>> waiting = new HashMap<>();
@@ -78,6 +77,7 @@ public final class Records {
         this.telemetry = telemetry;
         this.cache = new RecordCache(cacheBytes);
         this.companion = companion;
+        this.disk = new DiskReads(storage, table, telemetry, key -> damageReport.accept(key), this::rewriteMetadata);
     }
 
     /** {@code to} learns the keys of damaged records. */
@@ -102,20 +102,13 @@ public final class Records {
         if (isDropping(key)) {
             return StoredRecord.ABSENT;
         }
-        if (lookup(key, needsBytes) instanceof Storage.Lookup.Found found) {
+        if (disk.lookup(key, needsBytes) instanceof Storage.Lookup.Found found) {
             if (!pending.containsKey(key)) { // else a batch that is under way may be applied by now, or not
                 cache.put(key, found.record());
             }
             return found.record();
         }
         return null;
-    }
-
-    private Storage.@Nullable Lookup lookup(Key key, boolean needsBytes) {
-        if (needsBytes || table == Table.HINTS) {
-            return odds.shouldTry() ? odds.noted(storage.lookup(table, key)) : null;
-        }
-        return metadataOdds.shouldTry() ? metadataOdds.noted(storage.lookupMetadata(key)) : null;
     }
 
     /** The newest applied record, whole. */
@@ -128,7 +121,7 @@ public final class Records {
         if (now != null) {
             reader.found(now);
         } else {
-            readOffLoop(key, needsBytes, reader);
+            disk.read(key, needsBytes, reader);
         }
     }
 
@@ -165,38 +158,7 @@ public final class Records {
      * The result is not cached: the record may have changed, and left the cache again, before the answer is here.
      */
     public void readOffLoop(Key key, RecordReader reader) {
-        storage.read(table, key, lookup -> answer(key, lookup, reader));
-    }
-
-    private void readOffLoop(Key key, boolean needsBytes, RecordReader reader) {
-        if (needsBytes || table == Table.HINTS) {
-            readOffLoop(key, reader);
-            return;
-        }
-        storage.readMetadata(key, lookup -> {
-            if (lookup instanceof Storage.Lookup.Failed failed && failed.isDamaged()) {
-                readOffLoop(key, reader);
-                rewriteMetadata(key);
-            } else {
-                answer(key, lookup, reader);
-            }
-        });
-    }
-
-    private void answer(Key key, Storage.Lookup lookup, RecordReader reader) {
-        if (lookup instanceof Storage.Lookup.Found found) {
-            reader.found(found.record());
-        } else if (lookup instanceof Storage.Lookup.Failed failed) {
-            telemetry.count(Telemetry.Counter.READ_ERROR);
-            if (failed.isDamaged()) {
-                damageReport.accept(key);
-                reader.damaged(failed.reason());
-            } else {
-                reader.failed(failed.reason());
-            }
-        } else {
-            throw new IllegalStateException("the storage gave no record of " + key);
-        }
+        disk.read(key, true, reader);
     }
 
     /** Repairs damaged metadata, which each write of the record replaces. This needs no other node. */
@@ -291,78 +253,9 @@ public final class Records {
             give(key, now, taker);
             return;
         }
-        List<Taker> queue = new ArrayList<>(2);
-        queue.add(taker);
-        waiting.put(key, queue);
-        readOffLoop(key, taker.needsBytes(), new RecordReader() {
-            private long begun = drops;
-
-            /** Was a partition dropped since the read began? Then the record is read again. */
-            private boolean isOutdated() {
-                if (begun == drops) {
-                    return false;
-                }
-                begun = drops;
-                if (isDropping(key)) {
-                    found(StoredRecord.ABSENT);
-                } else {
-                    readOffLoop(key, taker.needsBytes(), this);
-                }
-                return true;
-            }
-
-            @Override
-            public void found(StoredRecord record) {
-                if (isOutdated()) {
-                    return;
-                }
-                if (!companion.isReady(key)) { // it left memory while the record was read
-                    companion.prepare(key, () -> found(record), this::failed);
-                    return;
-                }
-                cache.put(key, record); // no taker has written it meanwhile: all wait here
-                giveAll(waiter -> {
-                    if (waiter.needsBytes()
-                            && !taker.needsBytes()
-                            && !record.state().isWhole()) {
-                        take(key, waiter);
-                    } else {
-                        give(key, record, waiter);
-                    }
-                });
-            }
-
-            @Override
-            public void failed(String reason) {
-                giveAll(waiter -> waiter.reader().failed(reason));
-            }
-
-            @Override
-            public void damaged(String reason) {
-                if (isOutdated()) {
-                    return;
-                }
-                if (!companion.isReady(key)) {
-                    companion.prepare(key, () -> damaged(reason), this::failed);
-                    return;
-                }
-                giveAll(waiter -> {
-                    takenKey = key;
-                    taken = null;
-                    waiter.reader().damaged(reason);
-                });
-            }
-
-            /** A waiter before the next one may have written the key, or have begun to read its bytes. */
-            private void giveAll(Consumer<Taker> first) {
-                waiting.remove(key);
-                for (Taker waiter : queue) {
-                    if (!takeAtOnce(key, waiter)) {
-                        first.accept(waiter);
-                    }
-                }
-            }
-        });
+        ReadForTakers read = new ReadForTakers(key, taker);
+        waiting.put(key, read.takers);
+        read.begin();
     }
 
     private void give(Key key, StoredRecord record, Taker taker) {
@@ -503,6 +396,85 @@ public final class Records {
         }
     }
 
+    /** One read from the disk, for the takers of its key in their order. */
+    private final class ReadForTakers implements RecordReader {
+        private final Key key;
+        private final boolean withBytes;
+        private final List<Taker> takers = new ArrayList<>(2);
+        private long dropsAtBegin;
+
+        ReadForTakers(Key key, Taker first) {
+            this.key = key;
+            this.withBytes = first.needsBytes();
+            takers.add(first);
+        }
+
+        void begin() {
+            dropsAtBegin = drops;
+            disk.read(key, withBytes, this);
+        }
+
+        @Override
+        public void found(StoredRecord record) {
+            if (isPostponed(() -> found(record))) {
+                return;
+            }
+            cache.put(key, record); // no taker has written it meanwhile: all wait here
+            answerAll(taker -> {
+                if (taker.needsBytes() && !withBytes && !record.state().isWhole()) {
+                    take(key, taker);
+                } else {
+                    give(key, record, taker);
+                }
+            });
+        }
+
+        @Override
+        public void damaged(String reason) {
+            if (isPostponed(() -> damaged(reason))) {
+                return;
+            }
+            answerAll(taker -> {
+                takenKey = key;
+                taken = null;
+                taker.reader().damaged(reason);
+            });
+        }
+
+        @Override
+        public void failed(String reason) {
+            answerAll(taker -> taker.reader().failed(reason));
+        }
+
+        /** Returns true if the takers cannot have this result now. It then sees to it that they get one. */
+        private boolean isPostponed(Runnable sameResult) {
+            if (dropsAtBegin != drops) { // the record may be gone with its partition
+                if (isDropping(key)) {
+                    dropsAtBegin = drops;
+                    found(StoredRecord.ABSENT);
+                } else {
+                    begin();
+                }
+                return true;
+            }
+            if (!companion.isReady(key)) { // it left memory while the record was read
+                companion.prepare(key, sameResult, this::failed);
+                return true;
+            }
+            return false;
+        }
+
+        /** An earlier taker may have written the key, or have begun to read its bytes. Later ones then take that. */
+        private void answerAll(Consumer<Taker> answer) {
+            waiting.remove(key);
+            for (Taker waiter : takers) {
+                if (!takeAtOnce(key, waiter)) {
+                    answer.accept(waiter);
+                }
+            }
+        }
+    }
+
     private final class Written implements Storage.Progress {
         private final Key key;
         private final StoredRecord record;
@@ -556,52 +528,6 @@ public final class Records {
         if (!reason.equals(Storage.CLOSED)) {
             telemetry.count(Telemetry.Counter.WRITE_ERROR);
             telemetry.warn("a write to disk failed, so this process accepts no more writes; reason=" + reason);
-        }
-    }
-
-    /**
-     * Tells the storage what a delete, a drop or a much smaller value leaves behind on disk, once it is applied and
-     * compaction can see it. Other writes fill the disk too, and so cause compaction by themselves.
-     */
-    private record Deletion(Storage storage, Table table, Key key, long bytes, Storage.Progress next)
-            implements Storage.Progress {
-        /** About what a record takes on disk beside its key and values. */
-        private static final int RECORD_BYTES = 64;
-
-        private static final int SHRINKAGE_MIN = 4;
-
-        /** Returns {@code progress} itself if the write deletes nothing. */
-        static Storage.Progress watched(
-                Storage storage,
-                Table table,
-                Key key,
-                @Nullable StoredRecord before,
-                StoredRecord after,
-                Storage.Progress progress) {
-            long left = after.state().valueSize();
-            if (before == null || left * SHRINKAGE_MIN > before.state().valueSize()) {
-                return progress;
-            }
-            long bytes = before.state().valueSize()
-                    - left
-                    + (after.state().isAbsent() ? key.bytes().length + RECORD_BYTES : 0);
-            return bytes == 0 ? progress : new Deletion(storage, table, key, bytes, progress);
-        }
-
-        @Override
-        public void applied() {
-            storage.deleted(table, key, bytes);
-            next.applied();
-        }
-
-        @Override
-        public void durable() {
-            next.durable();
-        }
-
-        @Override
-        public void failed(String reason) {
-            next.failed(reason);
         }
     }
 }

@@ -121,7 +121,7 @@ public final class Replica {
         serve(request, true, answer);
     }
 
-    /** @param isUsed false for the states of a run, which stay out of the cache: users hardly need them soon */
+    /** @param isUsed false for the states of a run, which stay out of the cache: clients hardly need them soon */
     private void serve(Request.ToReplica request, boolean isUsed, Consumer<Reply> answer) {
         ClusterView now = view;
         if (now == null || request.fence().epoch() > now.ring().epoch().number()) {
@@ -373,7 +373,7 @@ public final class Replica {
             }
         }
 
-        /** A record without a second copy is lost. What its user has written since takes its place. */
+        /** A record without a second copy is lost. What its client has written since takes its place. */
         @Override
         public void damaged(String reason) {
             boolean isOnlyOne = into == records

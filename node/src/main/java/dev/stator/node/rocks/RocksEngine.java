@@ -297,7 +297,7 @@ public final class RocksEngine implements AutoCloseable {
     }
 
     /**
-     * Lets the work that can wait yield to users, and begins to index the records that an older release has written.
+     * Lets the work that can wait yield to clients, and begins to index the records that an older release has written.
      */
     public void pace(BackgroundBudget budget) {
         blobs.yieldTo(budget);
@@ -318,7 +318,7 @@ public final class RocksEngine implements AutoCloseable {
         return directory.settings().partitions();
     }
 
-    /** Scans have threads of their own, so that no user's read waits for one. */
+    /** Scans have threads of their own, so that no client's read waits for one. */
     boolean scan(Runnable scan) {
         return scanPool.submit(scan);
     }

@@ -24,7 +24,7 @@ public final class AdaptiveBudget implements BackgroundBudget {
 
     private static final long IDLE_AFTER_OVERLOAD_NANOS = 10 * SECOND_NANOS;
     private static final long FLOOR_BYTES_PER_SHARD = 512 << 10;
-    /** Work that begins beside users begins at so many times the floor. */
+    /** Work that begins beside clients begins at so many times the floor. */
     private static final int FLOORS_AT_FIRST = 2;
 
     private final Clock clock;
@@ -101,7 +101,7 @@ public final class AdaptiveBudget implements BackgroundBudget {
     @Override
     public synchronized long spend(long bytes) {
         long now = clock.monotonic().nanos();
-        if (!hasUsers(now)) {
+        if (!hasClients(now)) {
             return 0;
         }
         spentBytes += bytes;
@@ -112,26 +112,26 @@ public final class AdaptiveBudget implements BackgroundBudget {
 
     @Override
     public synchronized void count(long bytes) {
-        spentBytes += hasUsers(clock.monotonic().nanos()) ? bytes : 0;
+        spentBytes += hasClients(clock.monotonic().nanos()) ? bytes : 0;
     }
 
-    private boolean hasUsers(long now) {
+    private boolean hasClients(long now) {
         return usedUntil - now > 0;
     }
 
     @Override
     public synchronized long bytesPerSecond() {
-        return hasUsers(clock.monotonic().nanos()) ? rateBytes : UNLIMITED;
+        return hasClients(clock.monotonic().nanos()) ? rateBytes : UNLIMITED;
     }
 
     @Override
     public synchronized boolean isBusy() {
-        return isBusy && hasUsers(clock.monotonic().nanos());
+        return isBusy && hasClients(clock.monotonic().nanos());
     }
 
     @Override
     public synchronized boolean isOverloaded() {
-        return isOverloaded && hasUsers(clock.monotonic().nanos());
+        return isOverloaded && hasClients(clock.monotonic().nanos());
     }
 
     @Override

@@ -187,20 +187,20 @@ public final class TlsContexts {
 
     private byte[] content() {
         byte[] nodes = Credentials.contentOf(internodeFiles);
-        byte[] users = httpFiles.map(Credentials::contentOf).orElse(new byte[0]);
-        byte[] both = Arrays.copyOf(nodes, nodes.length + users.length);
-        System.arraycopy(users, 0, both, nodes.length, users.length);
+        byte[] clients = httpFiles.map(Credentials::contentOf).orElse(new byte[0]);
+        byte[] both = Arrays.copyOf(nodes, nodes.length + clients.length);
+        System.arraycopy(clients, 0, both, nodes.length, clients.length);
         return both;
     }
 
     private Contexts build(byte[] content) {
         Credentials nodes = Credentials.load(internodeFiles);
-        Optional<Credentials> users = httpFiles.map(Credentials::load);
-        Credentials firstToExpire = users.filter(
+        Optional<Credentials> clients = httpFiles.map(Credentials::load);
+        Credentials firstToExpire = clients.filter(
                         credentials -> credentials.notAfter().isBefore(nodes.notAfter()))
                 .orElse(nodes);
         return new Contexts(
-                users.map(credentials ->
+                clients.map(credentials ->
                         contextOf(httpFiles.orElseThrow(), serverOfClients(credentials), CLIENT_PROTOCOLS)),
                 contextOf(
                         internodeFiles,

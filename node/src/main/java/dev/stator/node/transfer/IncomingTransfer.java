@@ -315,7 +315,7 @@ final class IncomingTransfer {
         });
     }
 
-    /** This node limits its own steps, since a source without users sends large pages and does not pause. */
+    /** This node limits its own steps, since a source without clients sends large pages and does not pause. */
     private int endOfRun(List<Reply.KeyRecord> page, int from) {
         Storage.PageLimit limit = context.ports().pace().movePage(Request.WriteRun.RECORDS_MAX);
         int to = from;

@@ -157,7 +157,7 @@ public final class KeyState {
     }
 
     /**
-     * Do the times of the versions suggest that users see other values than at this moment (milliseconds since 1970)?
+     * Do the times of the versions suggest that clients see other values than at this moment (milliseconds since 1970)?
      * It is a guess: clocks differ, and a version may reach a replica long after it was made. A renewal has no time, so
      * each counts.
      */
@@ -196,7 +196,7 @@ public final class KeyState {
     }
 
     /**
-     * The state as users see it at this moment (milliseconds since 1970): attempts of a replaced write are gone, and
+     * The state as clients see it at this moment (milliseconds since 1970): attempts of a replaced write are gone, and
      * values that have expired are tombstones (PROTOCOL rules 12 and 21). It is never stored or sent to owners.
      */
     public KeyState at(long now) {
@@ -225,7 +225,7 @@ public final class KeyState {
     }
 
     /**
-     * The values that users see, ascending by dot. A write with two dots is shown once (PROTOCOL rule 12). All fields
+     * The values that clients see, ascending by dot. A write with two dots is shown once (PROTOCOL rule 12). All fields
      * are shown as one last value, the {@link FieldObject}.
      */
     public List<Version> values() {
@@ -280,36 +280,59 @@ public final class KeyState {
         }
         List<Version> merged = new ArrayList<>(live.size() + other.live.size());
         List<KnownWrite> replaced = new ArrayList<>(0);
-        boolean isTheirs = true;
+        boolean hasTheirVersions = true; // and no others
         int i = 0;
         int j = 0;
         while (i < live.size() || j < other.live.size()) {
-            int order = i == live.size()
-                    ? 1
-                    : j == other.live.size()
-                            ? -1
-                            : live.get(i).dot().compareTo(other.live.get(j).dot());
+            int order = compareNext(live, i, other.live, j);
             if (order == 0) {
                 Version theirs = other.live.get(j++);
-                Version kept = hasFields ? same(theirs, live.get(i++)) : same(live.get(i++), theirs);
-                isTheirs &= kept == theirs;
+                Version kept = joinCopies(live.get(i++), theirs);
                 merged.add(kept);
+                hasTheirVersions &= kept == theirs;
+            } else if (order < 0) {
+                boolean stays = other.keepIfUnknown(live.get(i++), merged, replaced);
+                hasTheirVersions &= !stays;
             } else {
-                Version version = order < 0 ? live.get(i++) : other.live.get(j++);
-                boolean isReplaced = (order < 0 ? other : this).known.contains(version.dot());
-                isTheirs &= isReplaced == order < 0;
-                if (!isReplaced) {
-                    merged.add(version);
-                } else if (version.isOfWholeWrite()) {
-                    replaced.add(KnownWrite.of(version));
-                }
+                boolean stays = keepIfUnknown(other.live.get(j++), merged, replaced);
+                hasTheirVersions &= stays;
             }
         }
         DottedSet knownToBoth = known.union(other.known);
         KnownWrites remembered = recentWith(other.recent, replaced);
-        return isTheirs && knownToBoth == other.known && remembered == other.recent
+        return hasTheirVersions && knownToBoth == other.known && remembered == other.recent
                 ? other // the usual case: the other state is newer and includes this one
                 : new KeyState(knownToBoth, merged, remembered);
+    }
+
+    /** Compares the next dots of two sorted lists. A list that has ended comes last. */
+    private static int compareNext(List<Version> mine, int i, List<Version> theirs, int j) {
+        if (i == mine.size() || j == theirs.size()) {
+            return i == mine.size() ? 1 : -1;
+        }
+        return mine.get(i).dot().compareTo(theirs.get(j).dot());
+    }
+
+    /**
+     * Of two equal copies, {@link #same} keeps the first. An object prefers the other state's, so that the merge can
+     * return that state as it is, and need not encode its many fields again.
+     */
+    private Version joinCopies(Version mine, Version theirs) {
+        return hasFields ? same(theirs, mine) : same(mine, theirs);
+    }
+
+    /**
+     * Judges a version that only the other side of a merge has, and returns whether it stays. If this state knows its
+     * dot, a write here has replaced it.
+     */
+    private boolean keepIfUnknown(Version version, List<Version> merged, List<KnownWrite> replaced) {
+        boolean isReplaced = known.contains(version.dot());
+        if (!isReplaced) {
+            merged.add(version);
+        } else if (version.isOfWholeWrite()) {
+            replaced.add(KnownWrite.of(version));
+        }
+        return !isReplaced;
     }
 
     private KnownWrites recentWith(KnownWrites others, List<KnownWrite> replaced) {
@@ -436,8 +459,8 @@ public final class KeyState {
     }
 
     /**
-     * The dots that a write with this context replaces. If it leaves only versions that users do not see, these go too,
-     * before {@code recent} forgets why they are hidden.
+     * The dots that a write with this context replaces. If it leaves only versions that clients do not see, these go
+     * too, before {@code recent} forgets why they are hidden.
      */
     private DottedSet covering(CausalContext context) {
         DottedSet covered = withOtherAttempts(context);

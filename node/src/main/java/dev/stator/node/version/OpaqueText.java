@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Text that users get from a node and give back unchanged: format, hash of the cluster, content, CRC32C; in base64url.
- * Text of another cluster and altered text are refused. Immutable; any thread.
+ * Text that clients get from a node and give back unchanged: format, hash of the cluster, content, CRC32C; in
+ * base64url. Text of another cluster and altered text are refused. Immutable; any thread.
  */
 public final class OpaqueText {
     private static final int BYTES_MIN = 9;

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the live versions of a write that has been replaced under another dot (PROTOCOL rule 12). Their coordinator has
- * stalled, and users do not see them. They follow from the state alone, so a merge stays a join. Pure.
+ * stalled, and clients do not see them. They follow from the state alone, so a merge stays a join. Pure.
  *
  * <ol>
  *   <li>A value counts if {@code recent} names its write, and it is at most a minute later than that attempt. A purge

@@ -101,7 +101,7 @@ public final class Sibling {
         return type;
     }
 
-    /** As the user gave it; empty for a part of an object. */
+    /** As the client gave it; empty for a part of an object. */
     public String contentType() {
         return type.role() == FieldRole.NONE ? type.label() : "";
     }
@@ -151,7 +151,7 @@ public final class Sibling {
                 : time < (role().isTombstone() ? limits.fields() : limits.deleted());
     }
 
-    /** The tombstone that users see once this value has expired. It is never stored. */
+    /** The tombstone that clients see once this value has expired. It is never stored. */
     Sibling asTombstone() {
         return tombstone(identity, time);
     }

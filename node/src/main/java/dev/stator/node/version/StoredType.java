@@ -12,7 +12,7 @@ package dev.stator.node.version;
  * the format, and one of a release without fields or TTLs keeps such a version as a plain value.
  */
 public final class StoredType {
-    /** Users' content types must not contain this name. */
+    /** Clients' content types must not contain this name. */
     public static final String TTL_NAME = "stator-ttl";
 
     private static final String TTL_START = ";" + TTL_NAME + "=";

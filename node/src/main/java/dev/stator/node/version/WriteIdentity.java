@@ -6,8 +6,8 @@ import org.apache.commons.codec.digest.MurmurHash3;
 
 /**
  * The identity of a write: 64 bits of hash(writeId ‖ kind ‖ contentHash ‖ contentType). All attempts of one write have
- * the same identity, at every node; two values under one writeId do not. Users see it as version and ETag, so both stay
- * the same when a write is sent again.
+ * the same identity, at every node; two values under one writeId do not. Clients see it as version and ETag, so both
+ * stay the same when a write is sent again.
  */
 public record WriteIdentity(long bits) implements Comparable<WriteIdentity> {
 

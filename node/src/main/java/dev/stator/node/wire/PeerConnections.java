@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 final class PeerConnections implements Network {
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
-    /** A node that serves users pings the connections in use, or all if they are so few, to find dead nodes early. */
+    /** A node that serves clients pings the connections in use, or all if they are so few, to find dead nodes early. */
     private static final int ALL_PINGED_MAX = 64;
 
     private final int shard;

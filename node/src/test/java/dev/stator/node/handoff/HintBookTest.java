@@ -40,7 +40,7 @@ class HintBookTest {
         story.run();
         book.publish();
 
-        assertThat(book.isCounted()).isTrue();
+        assertThat(book.isLoaded()).isTrue();
         assertThat(book.shown()).containsOnlyKeys(own.keySet());
         book.shown().forEach((partition, amount) -> assertThat(amount.hints()).isEqualTo(own.get(partition)));
         assertThat(node.scannedEntries).isLessThan(HINTS / 3);

@@ -66,7 +66,7 @@ class TransferStoriesTest {
 
     @ParameterizedTest
     @CsvSource({"true, 2", "false, 7"})
-    void joiningOwnerMergesALargePageInSmallStepsBesideUsers(boolean hasUsers, int recordsOfFirstStep) {
+    void joiningOwnerMergesALargePageInSmallStepsBesideUsers(boolean hasClients, int recordsOfFirstStep) {
         List<Key> keys = IntStream.range(0, 7).mapToObj(n -> Key.of("key-" + n)).toList();
         byte[] value = new byte[128 << 10];
         for (Key key : keys) {
@@ -78,7 +78,7 @@ class TransferStoriesTest {
         story.hold(Reply.Page.class);
         see(Phase.JOINT, 2);
         story.pass(2_000);
-        if (hasUsers) {
+        if (hasClients) {
             joining.startGet(Story.KEY);
         }
 

@@ -110,11 +110,11 @@ class BackgroundPaceTest {
     void limitEndsASecondAfterTheLastRequest() {
         BackgroundPace pace = pace(50);
         pace.served(MILLIS, time.monotonic().nanos());
-        assertThat(pace.hasUsers()).isTrue();
+        assertThat(pace.hasClients()).isTrue();
 
         time.passMillis(1_001);
 
-        assertThat(pace.hasUsers()).isFalse();
+        assertThat(pace.hasClients()).isFalse();
     }
 
     @Test

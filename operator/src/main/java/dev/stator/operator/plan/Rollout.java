@@ -82,46 +82,63 @@ final class Rollout {
         if (hold.isPresent()) {
             return new Wait(hold.get(), progress());
         }
-        RolloutDecision next = nextGroup();
+        RolloutDecision next = obstacleToGoOnBeside().map(this::nextBeside).orElseGet(this::nextOnceWhole);
         return next instanceof Wait && !next.isEvicting() ? unreachable().orElse(next) : next;
     }
 
-    private RolloutDecision nextGroup() {
-        Optional<Hold> passed = obstacleToGoOnBeside();
-        Optional<Hold> missing = passed.isPresent() ? Optional.empty() : missingOrLeaving();
+    /** Replaces pods that serve only while nothing else is wrong. */
+    private RolloutDecision nextOnceWhole() {
+        Optional<Hold> missing = missingOrLeaving();
         if (missing.isPresent()) {
             return new Wait(missing.get(), progress());
         }
-        Set<String> waitingPools = absences.impaired().stream()
-                .filter(node -> passed.isPresent() && mayBeFirstOfTemplate(node))
-                .map(PoolSizes::poolOf)
-                .filter(pool -> !provenPools.contains(pool))
-                .collect(Collectors.toSet());
-        List<NodePod> due =
-                only(outdated, pod -> !pod.isLeaving() && !holdsUpDrain(pod) && !waitingPools.contains(pod.pool()));
+        List<NodePod> due = due();
         List<NodePod> unready = only(due, pod -> !pod.isReady());
-        List<NodePod> urgent = only(unready, pod -> passed.isEmpty() || isProven(pod));
-        if (!urgent.isEmpty()) {
-            return replace(seen.ring()
-                    .map(ring -> RestartGroup.of(ring, urgent, RestartGroup.podsMax(ring)))
-                    .orElse(urgent.subList(0, 1)));
+        if (!unready.isEmpty()) {
+            return replaceUnready(unready);
         }
-        Optional<Hold> disturbance = passed.isPresent() ? Optional.empty() : disturbed();
+        Optional<Hold> disturbance = disturbed();
         if (disturbance.isPresent()) {
             return new Wait(disturbance.get(), progress());
         }
+        List<NodePod> group = servingGroup(due);
+        return replace(group.isEmpty() ? (due.isEmpty() ? outdated : due).subList(0, 1) : group);
+    }
+
+    /** Goes on beside the obstacle of a large store, and waits for it only if no pod may go. */
+    private RolloutDecision nextBeside(Hold obstacle) {
+        Set<String> poolsOnTrial = absences.impaired().stream()
+                .filter(this::mayBeFirstOfTemplate)
+                .map(PoolSizes::poolOf)
+                .filter(pool -> !provenPools.contains(pool))
+                .collect(Collectors.toSet());
+        List<NodePod> due = only(due(), pod -> !poolsOnTrial.contains(pod.pool()));
+        List<NodePod> unready = only(due, pod -> !pod.isReady());
+        List<NodePod> ofProvenPools = only(unready, this::isProven);
+        if (!ofProvenPools.isEmpty()) {
+            return replaceUnready(ofProvenPools);
+        }
         List<NodePod> group = servingGroup(only(due, NodePod::isReady));
-        if (passed.isEmpty()) {
-            return replace(group.isEmpty() ? (due.isEmpty() ? outdated : due).subList(0, 1) : group);
-        } else if (!group.isEmpty()) {
+        if (!group.isEmpty()) {
             return evictBesideImpaired(group);
-        } else if (!unready.isEmpty()) {
+        }
+        if (!unready.isEmpty()) {
             return replace(unready.subList(0, 1));
         }
         boolean isWorking = proofs().count() >= RestartGroup.podsMax(seen.ring().orElseThrow())
-                && waitingPools.isEmpty()
+                && poolsOnTrial.isEmpty()
                 && areFewBroken(seen, absences);
-        return new Wait(passed.get(), progress(), isWorking ? Meanwhile.END_TURN : Meanwhile.NOTHING);
+        return new Wait(obstacle, progress(), isWorking ? Meanwhile.END_TURN : Meanwhile.NOTHING);
+    }
+
+    private List<NodePod> due() {
+        return only(outdated, pod -> !pod.isLeaving() && !holdsUpDrain(pod));
+    }
+
+    private RolloutDecision replaceUnready(List<NodePod> pods) {
+        return replace(seen.ring()
+                .map(ring -> RestartGroup.of(ring, pods, RestartGroup.podsMax(ring)))
+                .orElse(pods.subList(0, 1)));
     }
 
     private List<NodePod> servingGroup(List<NodePod> pods) {

@@ -97,7 +97,7 @@ public final class KeyComparison implements Losses {
     private long sinceOrByCounts(Summary earlier, List<Summary> later, long keysMax) {
         Summary newest = later.get(later.size() - 1);
         try {
-            return since(earlier, later.get(0), newest, later, keysMax);
+            return since(earlier, new Successors(later.get(0), newest, later, keysMax));
         } catch (IOException e) {
             return Losses.isMuch(earlier.keys() - keysMax, earlier.keys()) ? Losses.byCounts(earlier, newest) : 0;
         }

@@ -26,27 +26,44 @@ public interface Losses {
     OptionalLong onlyIn(Summary earlier, List<Summary> later) throws IOException;
 
     /**
-     * Returns how many keys the newest backup lacks if the earlier one is much fuller, and otherwise 0. Keys that
-     * others have replaced little by little are no loss, as in ordinary use. So the keys were lost at once, or the
-     * number of keys has fallen as much.
+     * The backups that an earlier one is compared with.
      *
-     * <p>A key is back if any later backup has it, since ordinary use deletes restored keys too.
-     *
-     * @param next the backup that follows the earlier one
-     * @param later those that may have the lost keys again
-     * @param keysMax of the later backups that count as a substitute
+     * @param next the one that follows it
+     * @param substitutes those that may have its lost keys again
+     * @param keysMax the most keys that one has which counts as a substitute
      */
-    default long since(Summary earlier, Summary next, Summary newest, List<Summary> later, long keysMax)
-            throws IOException {
-        boolean hasShrunk = isMuch(earlier.keys() - keysMax, earlier.keys());
-        long atOnce = between(earlier, next);
-        long lacked = next.equals(newest) ? atOnce : hasShrunk || atOnce > 0 ? between(earlier, newest) : 0;
-        if (lacked > 0) {
-            return lacked;
+    record Successors(Summary next, Summary newest, List<Summary> substitutes, long keysMax) {}
+
+    /** Returns how many keys are missing if the earlier backup is much fuller, and otherwise 0. */
+    default long since(Summary earlier, Successors successors) throws IOException {
+        long lostAtOnce = between(earlier, successors.next());
+        long lackedByNewest = lackedByNewest(earlier, successors, lostAtOnce);
+        return lackedByNewest > 0 ? lackedByNewest : notBackYet(earlier, successors, lostAtOnce);
+    }
+
+    /**
+     * Keys that others have replaced little by little are no loss, as in ordinary use. So the newest backup is compared
+     * only if keys were lost at once, or if the number of keys has fallen as much.
+     */
+    private long lackedByNewest(Summary earlier, Successors successors, long lostAtOnce) throws IOException {
+        if (successors.next().equals(successors.newest())) {
+            return lostAtOnce;
         }
+        boolean hasShrunk = isMuch(earlier.keys() - successors.keysMax(), earlier.keys());
+        return hasShrunk || lostAtOnce > 0 ? between(earlier, successors.newest()) : 0;
+    }
+
+    /**
+     * A loss lasts until nearly all of it is back. A key is back if any later backup has it, since ordinary use deletes
+     * restored keys too.
+     */
+    private long notBackYet(Summary earlier, Successors successors, long lostAtOnce) throws IOException {
         long noted = noted(earlier);
-        long loss = noted > 0 ? noted : atOnce;
-        long missing = loss == 0 ? 0 : onlyIn(earlier, later).orElse(loss);
+        long loss = noted > 0 ? noted : lostAtOnce;
+        if (loss == 0) {
+            return 0;
+        }
+        long missing = onlyIn(earlier, successors.substitutes()).orElse(loss);
         return LOST_PER_MISSING_KEY * missing > loss ? missing : 0;
     }
 

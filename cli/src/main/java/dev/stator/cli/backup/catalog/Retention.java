@@ -154,7 +154,7 @@ public final class Retention {
         List<Summary> substitutes = kept.stream().filter(isSubstitute).toList();
         long keysMax = substitutes.stream().mapToLong(Summary::keys).max().orElseThrow();
         Summary next = later.stream().filter(isSubstitute).findFirst().orElseThrow();
-        return losses.since(earlier, next, kept.get(0), substitutes, keysMax);
+        return losses.since(earlier, new Losses.Successors(next, kept.get(0), substitutes, keysMax));
     }
 
     /** The command also names the ancestors that only this backup needs, since each would be spared in its place. */

@@ -20,7 +20,7 @@ public final class Cursor implements AutoCloseable {
     private final ReadOptions options;
     private final RocksIterator iterator;
 
-    /** @param fillsCache false for long scans, which would evict the blocks that users read */
+    /** @param fillsCache false for long scans, which would evict the blocks that clients read */
     public Cursor(
             RocksDB database,
             ColumnFamilyHandle family,

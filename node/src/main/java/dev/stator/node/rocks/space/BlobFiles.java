@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *   <li>The collection compacts the ring, one span in each step. The levels take their turns from the top, so a new
  *       version replaces the old one before that one's blob would be copied. A blob file is sorted by key, so the steps
  *       read it from its beginning to its end.
- *   <li>After partitions were dropped, less garbage is enough for a collection, and that one yields to users
+ *   <li>After partitions were dropped, less garbage is enough for a collection, and that one yields to clients
  *       ({@link Urgency}).
  * </ol>
  *
@@ -76,8 +76,8 @@ public final class BlobFiles {
     }
 
     /** Any thread. */
-    public void yieldTo(BackgroundBudget users) {
-        budget = Optional.of(users);
+    public void yieldTo(BackgroundBudget clients) {
+        budget = Optional.of(clients);
     }
 
     /** A dropped partition is compacted, so its blobs are garbage. Any thread. */
@@ -130,7 +130,7 @@ public final class BlobFiles {
     }
 
     private boolean yields(Urgency urgency, long workedNanos, long restedNanos) {
-        return budget.filter(users -> urgency.yieldsTo(users, workedNanos, restedNanos))
+        return budget.filter(clients -> urgency.yieldsTo(clients, workedNanos, restedNanos))
                 .isPresent();
     }
 
@@ -143,14 +143,14 @@ public final class BlobFiles {
             database.compactRecords(Span.of(step, atBegin.steps()));
             long workedNanos = System.nanoTime() - begun;
             copyUpTo(newestCollected);
-            urgency = yieldToUsers(urgency, workedNanos);
+            urgency = yieldToClients(urgency, workedNanos);
             copyUpTo(newestCollected);
         }
         copy(0, 0);
     }
 
     /** Returns the urgency after the wait, since new garbage or a fuller disk can raise it. */
-    private Urgency yieldToUsers(Urgency before, long workedNanos) {
+    private Urgency yieldToClients(Urgency before, long workedNanos) {
         Urgency urgency = before;
         long begun = System.nanoTime();
         while (!isClosing && yields(urgency, workedNanos, System.nanoTime() - begun)) {

@@ -8,7 +8,7 @@ enum Urgency {
     CAN_WAIT,
     URGENT;
 
-    /** Beside users, a collection that is not urgent rests so many times as long as it works. */
+    /** Beside clients, a collection that is not urgent rests so many times as long as it works. */
     private static final int REST = 9;
 
     /**
@@ -17,8 +17,8 @@ enum Urgency {
      * @param workedNanos how long the last step took, or 0 before the first
      * @param restedNanos the time since the end of that step
      */
-    boolean yieldsTo(BackgroundBudget users, long workedNanos, long restedNanos) {
-        boolean isResting = users.hasUsers() && restedNanos < REST * workedNanos;
-        return this != URGENT && (users.isBusy() || users.isOverloaded() || isResting);
+    boolean yieldsTo(BackgroundBudget clients, long workedNanos, long restedNanos) {
+        boolean isResting = clients.hasClients() && restedNanos < REST * workedNanos;
+        return this != URGENT && (clients.isBusy() || clients.isOverloaded() || isResting);
     }
 }

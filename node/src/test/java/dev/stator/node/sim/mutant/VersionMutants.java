@@ -45,9 +45,9 @@ final class VersionMutants {
                     .foundBy(1)
                     .in(
                             "version/KeyState",
-                            "boolean isReplaced = (order < 0 ? other : this).known.contains(version.dot());",
-                            "boolean isReplaced = (order < 0 ? other : this).known.contains(version.dot())"
-                                    + " || order < 0 && !other.live.isEmpty();"),
+                            "boolean stays = other.keepIfUnknown(live.get(i++), merged, replaced);",
+                            "i++; boolean stays = other.live.isEmpty()"
+                                    + " && other.keepIfUnknown(live.get(i - 1), merged, replaced);"),
             breaking("§1: what is known and not live was replaced", "merge keeps what the other has replaced")
                     .foundBy(1)
                     .in("version/KeyState", "if (!isReplaced) {", "if (!isReplaced || replaced.isEmpty()) {"),

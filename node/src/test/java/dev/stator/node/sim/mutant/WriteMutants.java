@@ -147,7 +147,7 @@ final class WriteMutants {
                     .in("coordinator/Route", "view.disk(owner).takesWrites()", "view.coordinatesPuts(owner)"),
             breaking("rule 44: a write waits until W nodes have answered", "decided while the owners are silent")
                     .foundBy(11)
-                    .in("coordinator/ReadBeforeWrite", ">= context.holdersNeeded(scope.route())", ">= 1"));
+                    .in("coordinator/ReadBeforeWrite", ">= context.holders.needed(scope.route())", ">= 1"));
 
     private WriteMutants() {}
 }

@@ -250,12 +250,20 @@ public final class Absences {
         return pods;
     }
 
+    /**
+     * Returns the members that a closed budget exempts. A member that was not exempt before must also be safe if all
+     * that now lose their exemption are gone.
+     *
+     * <p>For example, pod a is impaired and b was exempt. Now c would be exempt in its place, and shares a partition
+     * with b. But b may have been evicted a moment ago, and still look ready. So this pass exempts neither. The next
+     * one sees whether b is gone, and exempts c if it is not.
+     */
     private Set<String> exemptMembers() {
-        Set<String> exempt = new TreeSet<>(mayGoBeside(impaired.keySet()));
-        Set<String> before = seen.budget().budget().exempt();
-        Set<String> certain = mayGoBeside(perhapsGoneBeside(exempt));
-        exempt.removeIf(node -> !before.contains(node) && !certain.contains(node));
-        return exempt;
+        Set<String> wanted = new TreeSet<>(mayGoBeside(impaired.keySet()));
+        Set<String> exemptBefore = seen.budget().budget().exempt();
+        Set<String> safeAnyway = mayGoBeside(perhapsGoneBeside(wanted));
+        wanted.removeIf(node -> !exemptBefore.contains(node) && !safeAnyway.contains(node));
+        return wanted;
     }
 
     /** Returns the first of these members that the budget may exempt together, beside the impaired ones. */
@@ -269,6 +277,7 @@ public final class Absences {
                 .equals(group);
     }
 
+    /** Returns the impaired members, and those that were exempt before and are not among these. */
     private Set<String> perhapsGoneBeside(Set<String> exempt) {
         Set<String> perhapsGone = new HashSet<>(seen.budget().budget().exempt());
         perhapsGone.removeAll(exempt);
