@@ -73,7 +73,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
     private final Clock clock;
     private final Installation installation;
     private final Map<ResourceID, LastPass> lastPasses = new ConcurrentHashMap<>();
-    private final Set<ResourceID> planned = ConcurrentHashMap.newKeySet();
+    private final Map<ResourceID, KeyValueStore> planned = new ConcurrentHashMap<>();
     private final Executor failedPods = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "failed-pods");
         thread.setDaemon(true);
@@ -118,16 +118,18 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
 
     @Override
     public UpdateControl<KeyValueStore> reconcile(KeyValueStore known, Context<KeyValueStore> context) {
+        ResourceID id = ResourceID.fromResource(known);
         if (context.isPrimaryResourceDeleted()) {
-            planned.remove(ResourceID.fromResource(known));
+            planned.remove(id);
         } else {
-            planned.add(ResourceID.fromResource(known));
+            planned.put(id, known);
         }
         UpdateControl<KeyValueStore> control = UpdateControl.noUpdate();
         try {
             pass(known).ifPresent(control::rescheduleAfter);
         } catch (RuntimeException e) {
-            lastPasses.put(ResourceID.fromResource(known), LastPass.of(known, true));
+            lastPasses.put(id, LastPass.of(known, true));
+            planned.put(id, known); // again, since LostPasses may have forgotten the store during the pass
             throw e;
         }
         return control;
@@ -163,13 +165,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
             return Optional.of(LOOK_FOR_OTHER);
         }
         if (store == null || store.getMetadata().getDeletionTimestamp() != null) {
-            shared.pace().forget(known);
-            shared.budgets().remove(Names.of(known));
-            shared.conditions().forget(known);
-            lastPasses.remove(ResourceID.fromResource(known));
-            Optional.ofNullable(known.getStatus())
-                    .map(KeyValueStoreStatus::clusterId)
-                    .ifPresent(shared.heard()::forget);
+            forget(known);
             if (store != null) {
                 new StoreDeletion(store, new StoreApi(client, store)).finish();
             }
@@ -181,6 +177,16 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
         Duration next = new ReconcilePass(shared, store, api, jobs, platform(), now).run();
         lastPasses.put(ResourceID.fromResource(store), LastPass.of(store, false));
         return Optional.of(next);
+    }
+
+    private void forget(KeyValueStore deleted) {
+        shared.pace().forget(deleted);
+        shared.budgets().remove(Names.of(deleted));
+        shared.conditions().forget(deleted);
+        lastPasses.remove(ResourceID.fromResource(deleted));
+        Optional.ofNullable(deleted.getStatus())
+                .map(KeyValueStoreStatus::clusterId)
+                .ifPresent(shared.heard()::forget);
     }
 
     /** Ends the exemptions that the store's budget must not have without this pod. It does not wait for a pass. */
@@ -220,7 +226,7 @@ public final class StoreReconciler implements Reconciler<KeyValueStore> {
                 context.getControllerConfiguration().getInformerConfig().getNamespaces()) {
             KINDS.forEach(kind -> sources.add(source(kind, namespace, context)));
         }
-        sources.add(new LostPasses(planned, () -> context.getPrimaryCache().list()));
+        sources.add(new LostPasses(planned, () -> context.getPrimaryCache().list(), this::forget));
         return sources;
     }
 
