@@ -40,6 +40,7 @@ final class DrainStory {
     private final EvictionChecker checker;
     private final List<String> log = new ArrayList<>();
     private final List<String> draining = new ArrayList<>();
+    private final Set<String> hintHolders = new HashSet<>(); // that have not served at the end of the faults
     private final Set<String> down = new TreeSet<>();
     private final int morePods;
     private final Webhook mutations;
@@ -219,6 +220,7 @@ final class DrainStory {
                     .forEach(disks::add);
             log.add("hint on " + node);
             cluster.nodes().holdsNeededHints(holder, true);
+            hintHolders.add(node);
             wholePass(cluster.operator());
             checker.hinted.add(new HintedWrite(holder, partition, disks));
         });
@@ -312,6 +314,9 @@ final class DrainStory {
 
     private void endFaults() {
         log.add("faults end");
+        cluster.all(Pod.class).stream()
+                .filter(FakeCluster::isReady)
+                .forEach(pod -> hintHolders.remove(pod.getMetadata().getName()));
         down.forEach(host -> cluster.hosts().power(host, true));
         down.clear();
         isWebhookDown = false;
@@ -416,6 +421,13 @@ final class DrainStory {
                         placement.owners().stream().filter(absent::contains).count() > 1);
     }
 
+    /** Returns whether a pod waits for its host that has had no chance to deliver its hints. */
+    private boolean hasPendingHints() {
+        return cluster.all(Pod.class).stream()
+                .anyMatch(pod -> pod.getSpec().getNodeName() == null
+                        && hintHolders.contains(pod.getMetadata().getName()));
+    }
+
     private boolean isCrowded(String host) {
         return checker.ring().placements().stream()
                 .anyMatch(placement -> placement.writers().stream()
@@ -428,11 +440,11 @@ final class DrainStory {
 
     /**
      * Other drains are given up: pods with local disks that wait for two cordoned hosts can hold up each other's drain,
-     * and so can two owners on one host, or a refill that needs a pending pod. A person replaces the disks that the
-     * operator must keep.
+     * and so can two owners on one host, a refill that needs a pending pod, or the hints of a pending pod. A person
+     * replaces the disks that the operator must keep.
      */
     private void finishOneDrain() {
-        while (draining.size() > 1 || !draining.isEmpty() && lacksTwoOwners()) {
+        while (draining.size() > 1 || !draining.isEmpty() && (lacksTwoOwners() || hasPendingHints())) {
             cluster.hosts().cordon(draining.remove(draining.size() - 1), false);
         }
         FakeOperator operator = cluster.operatorThatSeesTimePass();
