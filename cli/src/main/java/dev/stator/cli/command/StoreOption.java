@@ -1,10 +1,10 @@
 package dev.stator.cli.command;
 
 import dev.stator.cli.data.Clients;
-import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
 import dev.stator.client.Patience;

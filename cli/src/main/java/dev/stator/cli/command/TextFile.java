@@ -1,6 +1,6 @@
 package dev.stator.cli.command;
 
-import dev.stator.cli.data.TextReader;
+import dev.stator.cli.files.TextReader;
 import dev.stator.cli.local.Failure;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.stator.cli.data;
 
+import dev.stator.cli.text.PrintableText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

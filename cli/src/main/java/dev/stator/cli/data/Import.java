@@ -1,5 +1,12 @@
 package dev.stator.cli.data;
 
+import dev.stator.cli.formats.ExportFile;
+import dev.stator.cli.formats.ImportFile;
+import dev.stator.cli.formats.Line;
+import dev.stator.cli.formats.Version;
+import dev.stator.cli.text.KeyNames;
+import dev.stator.cli.text.PrintableText;
+import dev.stator.cli.text.ProgressLine;
 import dev.stator.client.BatchingClient;
 import dev.stator.client.DetailedRead;
 import dev.stator.client.StatorClient;

@@ -1,5 +1,8 @@
 package dev.stator.cli.data;
 
+import dev.stator.cli.formats.Line;
+import dev.stator.cli.formats.ObjectFields;
+import dev.stator.cli.formats.Version;
 import dev.stator.client.BatchingClient;
 import dev.stator.client.Context;
 import dev.stator.client.DetailedRead;

@@ -1,6 +1,11 @@
 package dev.stator.cli.data;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.cli.formats.ExportMarks;
+import dev.stator.cli.formats.JsonFields;
+import dev.stator.cli.text.KeyNames;
+import dev.stator.cli.text.PrintableText;
+import dev.stator.cli.text.ProgressLine;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;

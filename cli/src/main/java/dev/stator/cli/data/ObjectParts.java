@@ -1,6 +1,8 @@
 package dev.stator.cli.data;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.stator.cli.formats.ObjectFields;
+import dev.stator.cli.formats.Version;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

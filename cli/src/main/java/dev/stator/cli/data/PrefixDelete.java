@@ -1,5 +1,8 @@
 package dev.stator.cli.data;
 
+import dev.stator.cli.text.KeyNames;
+import dev.stator.cli.text.PrintableText;
+import dev.stator.cli.text.ProgressLine;
 import dev.stator.client.StatorClient;
 import dev.stator.client.WriteOptions;
 import dev.stator.ring.Key;

@@ -1,5 +1,7 @@
 package dev.stator.cli.data;
 
+import dev.stator.cli.formats.ObjectFields;
+import dev.stator.cli.formats.Version;
 import dev.stator.client.Context;
 import dev.stator.client.DetailedRead;
 import dev.stator.client.ReadResult;

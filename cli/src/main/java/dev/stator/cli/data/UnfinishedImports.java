@@ -3,6 +3,8 @@ package dev.stator.cli.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.stator.cli.formats.Version;
+import dev.stator.cli.text.KeyNames;
 import java.io.IOException;
 import java.util.Optional;
 

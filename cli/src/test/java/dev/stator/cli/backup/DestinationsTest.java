@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.stator.cli.backup.destination.Destination;
 import dev.stator.cli.backup.destination.DirectoryDestination;
 import dev.stator.cli.backup.s3.Encryption;
-import dev.stator.cli.data.DraftFile;
-import dev.stator.cli.data.PrivateFiles;
+import dev.stator.cli.files.DraftFile;
+import dev.stator.cli.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

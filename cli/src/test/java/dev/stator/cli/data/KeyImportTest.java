@@ -3,6 +3,8 @@ package dev.stator.cli.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.cli.FakeStore;
+import dev.stator.cli.formats.Line;
+import dev.stator.cli.formats.Version;
 import dev.stator.client.Context;
 import dev.stator.client.DetailedRead;
 import dev.stator.client.ReadResult;

@@ -2,6 +2,7 @@ package dev.stator.cli.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.cli.formats.Version;
 import dev.stator.client.Context;
 import dev.stator.ring.Utf8;
 import java.time.Instant;

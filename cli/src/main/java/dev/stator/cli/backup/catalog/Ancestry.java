@@ -2,7 +2,7 @@ package dev.stator.cli.backup.catalog;
 
 import dev.stator.cli.backup.format.Header;
 import dev.stator.cli.backup.format.Manifest;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

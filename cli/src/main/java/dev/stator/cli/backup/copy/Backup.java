@@ -16,7 +16,7 @@ import dev.stator.cli.backup.format.KeyList;
 import dev.stator.cli.backup.format.Manifest;
 import dev.stator.cli.backup.format.Part;
 import dev.stator.cli.backup.store.Source;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -4,7 +4,7 @@ import dev.stator.cli.backup.Messages;
 import dev.stator.cli.backup.format.BackupFolder;
 import dev.stator.cli.backup.format.DamagedFile;
 import dev.stator.cli.backup.format.KeyList;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

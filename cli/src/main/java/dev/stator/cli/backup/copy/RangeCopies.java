@@ -10,7 +10,7 @@ import dev.stator.cli.backup.format.Part;
 import dev.stator.cli.backup.format.PartWriter;
 import dev.stator.cli.backup.store.Source;
 import dev.stator.cli.data.ListingFailed;
-import dev.stator.cli.data.ProgressLine;
+import dev.stator.cli.text.ProgressLine;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

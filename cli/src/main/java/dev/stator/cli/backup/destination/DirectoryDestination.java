@@ -1,6 +1,6 @@
 package dev.stator.cli.backup.destination;
 
-import dev.stator.cli.data.PrivateFiles;
+import dev.stator.cli.files.PrivateFiles;
 import dev.stator.cli.local.Failure;
 import java.io.IOException;
 import java.nio.channels.Channels;

@@ -13,7 +13,7 @@ import dev.stator.cli.backup.Parallel;
 import dev.stator.cli.backup.destination.ChannelInput;
 import dev.stator.cli.backup.destination.Destination;
 import dev.stator.cli.backup.destination.DirectoryDestination;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

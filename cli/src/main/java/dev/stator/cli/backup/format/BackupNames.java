@@ -1,6 +1,6 @@
 package dev.stator.cli.backup.format;
 
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

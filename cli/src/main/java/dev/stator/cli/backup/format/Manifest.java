@@ -2,7 +2,7 @@ package dev.stator.cli.backup.format;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.ring.text.CountText;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.stator.cli.backup.format;
 
 import dev.stator.cli.backup.destination.ChannelInput;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -9,7 +9,7 @@ import dev.stator.cli.backup.destination.Destination;
 import dev.stator.cli.backup.format.Header;
 import dev.stator.cli.backup.format.RestoreMarker;
 import dev.stator.cli.backup.store.Target;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.stator.cli.backup.s3;
 
 import dev.stator.cli.backup.destination.ChannelInput;
 import dev.stator.cli.backup.destination.Destination;
-import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.text.PrintableText;
 import io.netty.handler.codec.DateFormatter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.stator.cli.backup.format.Header;
 import dev.stator.cli.data.KeyPages;
 import dev.stator.cli.data.ListingFailed;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;

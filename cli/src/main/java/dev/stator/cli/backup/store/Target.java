@@ -1,7 +1,7 @@
 package dev.stator.cli.backup.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.link.LinkReport;
 import java.io.IOException;

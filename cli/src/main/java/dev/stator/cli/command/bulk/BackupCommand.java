@@ -18,7 +18,7 @@ import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.command.Table;
 import dev.stator.cli.command.Terminal;
 import dev.stator.cli.command.UsageException;
-import dev.stator.cli.data.PrintableText;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;

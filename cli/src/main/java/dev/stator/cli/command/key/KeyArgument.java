@@ -2,9 +2,9 @@ package dev.stator.cli.command.key;
 
 import dev.stator.cli.command.Terminal;
 import dev.stator.cli.command.UsageException;
-import dev.stator.cli.data.KeyNames;
-import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.text.KeyNames;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;

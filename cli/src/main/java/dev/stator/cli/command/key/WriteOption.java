@@ -1,8 +1,8 @@
 package dev.stator.cli.command.key;
 
 import dev.stator.cli.command.UsageException;
-import dev.stator.cli.data.PrintableText;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.text.PrintableText;
 import dev.stator.client.Context;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
