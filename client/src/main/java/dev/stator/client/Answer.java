@@ -1,10 +1,13 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The complete answer to one HTTP request. */
+@ForReleasesWithout(Addition.LIST_SEGMENTS)
 public final class Answer {
     private final int status;
     private final HttpHeaders headers;

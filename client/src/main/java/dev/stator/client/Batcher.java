@@ -1,6 +1,8 @@
 package dev.stator.client;
 
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * All methods run on one loop.
  */
+@ForReleasesWithout(Addition.BATCHES)
 final class Batcher {
     static final int OPERATIONS_MAX = 100;
 

@@ -1,5 +1,7 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * deadline. It begins anew when the request is sent, since the wait for a connection says nothing of the node. A write
  * tells the node when that timer is due, since a proxy may hide that the client has given up.
  */
+@ForReleasesWithout(Addition.KEYS_IN_QUERIES)
 final class Call implements Pending, NodeConnections.Waiter, Exchange.Listener {
     /** The default timeout of a node. The client sends a header only for another one. */
     private static final long NODE_TIMEOUT_NANOS = 5_000_000_000L;

@@ -1,5 +1,7 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.Map;
  * @param kinds one for each version of the result, in their order; empty if the key was read by a single request, as
  *     from an older node or through a gateway that refuses batches, and has only one version
  */
+@ForReleasesWithout(Addition.BATCHES)
 public record DetailedRead(ReadResult result, List<Kind> kinds) {
     public DetailedRead {
         kinds = List.copyOf(kinds);

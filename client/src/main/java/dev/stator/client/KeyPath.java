@@ -1,11 +1,14 @@
 package dev.stator.client;
 
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 
 /**
  * Builds the request target of a key: the path {@code /v1/keys/} and the key's bytes, percent-encoded where needed.
  * Proxies rewrite or refuse some paths, which would lead to another key, so such keys stand in the query.
  */
+@ForReleasesWithout(Addition.KEYS_IN_QUERIES)
 final class KeyPath {
     private static final String PREFIX = "/v1/keys/";
     private static final String QUERY = "/v1/keys?key=";

@@ -1,5 +1,7 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.concurrent.TimeUnit;
  * machine. An estimate is behind by the time that its answer took: a deadline ends too early rather than too late. One
  * loop.
  */
+@ForReleasesWithout(Addition.BATCHES)
 final class NodeClocks {
     private final Map<Address, OptionalLong> offsets = new HashMap<>();
     private volatile OptionalLong latest = OptionalLong.empty(); // stands in for a node that has not answered yet

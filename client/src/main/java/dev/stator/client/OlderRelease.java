@@ -1,5 +1,7 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,7 @@ import java.nio.charset.StandardCharsets;
  * {@code 503 older-release}. An older one takes the request for a mistake of the user, which no client would retry. It
  * refuses a batch with a renewal as a whole, whose operations the {@link Batcher} then sends one by one. Pure.
  */
+@ForReleasesWithout(Addition.RENEWALS)
 final class OlderRelease {
     private static final byte[] PROBLEM = """
             {"type":"https://stator.dev/problems/older-release","outcome":"not-applied",

@@ -3,6 +3,8 @@ package dev.stator.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,6 +12,7 @@ import java.util.regex.Pattern;
 /**
  * Reads the reason of a failed request: {@code application/problem+json} (RFC 9457) of a node, or any text of a proxy.
  */
+@ForReleasesWithout({Addition.KEYS_IN_QUERIES, Addition.PATCHES})
 final class ProblemReader {
     private static final int REASON_CHARS_MAX = 300;
     private static final int PAGE_BYTES_MAX = 16 << 10;

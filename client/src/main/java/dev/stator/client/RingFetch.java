@@ -1,5 +1,7 @@
 package dev.stator.client;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks for the ring with the ETag of the last one, so that an unchanged one is not sent. On the client's loop. */
+@ForReleasesWithout(Addition.RING_TAGS)
 final class RingFetch {
     private static final String PATH = "/v1/ring?owners=true";
 

@@ -1,5 +1,7 @@
 package dev.stator.operator;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
  *     <td>8080</td></tr>
  * </table>
  */
+@ForReleasesWithout(Addition.BACKUP_IMAGE)
 public record OperatorConfig(
         String nodeImage,
         String cliImage,

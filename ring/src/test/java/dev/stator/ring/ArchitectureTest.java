@@ -24,6 +24,8 @@ class ArchitectureTest extends ArchitectureRules {
                         Set.of(),
                         "status",
                         Set.of("change", "link"),
+                        "release",
+                        Set.of(),
                         "text",
                         Set.of()));
     }

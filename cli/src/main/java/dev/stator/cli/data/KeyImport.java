@@ -10,6 +10,8 @@ import dev.stator.client.ReadResult;
 import dev.stator.client.WriteOptions;
 import dev.stator.client.WriteResult;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -46,6 +48,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * interruption, is the same write; after a delete it is a new one. Nodes raise their limits only for this exact form of
  * ID (docs/operate/IMPORT.md).
  */
+@ForReleasesWithout(Addition.EXACT_EXPIRIES)
 final class KeyImport {
     private static final Duration TTL_MAX = Duration.ofDays(3_650);
 

@@ -1,6 +1,10 @@
 package dev.stator.cli.data;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
+
 /** Thrown where a store does not list its keys: it cannot be reached, or refuses. */
+@ForReleasesWithout(Addition.LIST_SEGMENTS)
 public final class ListingFailed extends Exception {
     private final boolean isOfOlderRelease;
 

@@ -1,5 +1,7 @@
 package dev.stator.cli.formats;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param expires when it counts as deleted
  * @param fields present if the value is known to be an object that takes patches
  */
+@ForReleasesWithout(Addition.EXACT_EXPIRIES)
 public record Version(
         byte[] value,
         String contentType,

@@ -7,6 +7,8 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.ring.link.LinksDocument;
 import dev.stator.ring.link.LinksDocument.Entry;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
  * run. Users may edit that file, so an entry is written again only when its store has other ports or another authority.
  * {@code linked.json} has the directories of the others, and what they were told last.
  */
+@ForReleasesWithout(Addition.LINKS)
 public final class LocalLinks {
     private static final int PARTITIONS_FACTOR_MAX = 128;
 

@@ -1,5 +1,7 @@
 package dev.stator.cli.local;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.util.stream.Stream;
  *       reach the other, not even by the addresses in the copied ring.
  * </ol>
  */
+@ForReleasesWithout(Addition.RECORDED_PATH)
 final class Relocation {
     /** Reaches the entries of a node's data directory. */
     private static final int LINK_DEPTH_MAX = 3;

@@ -14,6 +14,8 @@ import dev.stator.node.port.Table;
 import dev.stator.node.version.LeafSum;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.function.Consumer;
  * Sums and lists show applied records (PROTOCOL rule 4), perhaps of different moments. So a key may seem to differ, and
  * turn out to be equal when it is repaired.
  */
+@ForReleasesWithout(Addition.MERKLE_PARTS)
 final class MerkleExchange implements ComparedReplicas {
     private static final int ARCS_AT_ONCE = 4;
     private static final int REPAIRS_PER_ARC = 4;

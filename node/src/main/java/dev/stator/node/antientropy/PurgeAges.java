@@ -8,6 +8,8 @@ import dev.stator.node.version.KeyState;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Other members do not count: a node knows only its contacts' releases, so owners would choose differently.
  */
+@ForReleasesWithout(Addition.EARLY_PURGES)
 final class PurgeAges {
     private final TombstoneHorizon horizon;
     private final LinkedOwners linked;

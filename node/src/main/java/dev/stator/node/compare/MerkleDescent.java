@@ -3,6 +3,8 @@ package dev.stator.node.compare;
 import dev.stator.node.message.Arc;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Ports;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -22,6 +24,7 @@ import java.util.stream.IntStream;
  *
  * The background budget pays for each question.
  */
+@ForReleasesWithout(Addition.MERKLE_PARTS)
 final class MerkleDescent {
     /** A question costs the budget as much as so many records. */
     private static final int RECORDS_PER_QUESTION = 4;

@@ -5,6 +5,8 @@ import dev.stator.node.kernel.Lifetimes;
 import dev.stator.node.kernel.StoreSettings;
 import dev.stator.ring.change.RebalanceSettings;
 import dev.stator.ring.link.LinksDocument;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -69,6 +71,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The system property stator.warmUpMillis limits the warm-up, and 0 turns it off (20000). A shorter limit makes a
  * node ready sooner, and slower for its first clients. It is no key, since older releases refuse unknown keys.
  */
+@ForReleasesWithout(Addition.WARM_UP)
 public record NodeConfig(
         String name,
         String store,

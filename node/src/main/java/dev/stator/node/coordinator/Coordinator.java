@@ -22,6 +22,8 @@ import dev.stator.node.record.Versioning;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -45,6 +47,7 @@ import java.util.function.Predicate;
  *   <li>If a replica has a newer ring, the operation starts again once that ring is here, within its deadline.
  * </ol>
  */
+@ForReleasesWithout(Addition.CONFIRMED_FORWARDS)
 public final class Coordinator {
     private static final int HEARD_MAX = 1024;
     private static final long FINISH_POLL_MILLIS = 5;

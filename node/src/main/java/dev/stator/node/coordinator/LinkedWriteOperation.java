@@ -6,6 +6,8 @@ import dev.stator.node.message.Request;
 import dev.stator.node.message.RequestId;
 import dev.stator.node.port.Timers;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
  * (PROTOCOL rule 24). It makes no hint and repeats nothing: the sender tries again. A run also ends if an owner of an
  * older release cannot read it, so that all owners get its states one by one.
  */
+@ForReleasesWithout(Addition.WRITE_RUNS)
 final class LinkedWriteOperation {
     private final OperationContext context;
     private final List<Reply.KeyRecord> run;

@@ -26,6 +26,8 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +41,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What every operation of a shard works with: ports, records, and the present view of the cluster. */
+@ForReleasesWithout({Addition.PATCHES, Addition.RENEWALS})
 final class OperationContext {
     /** How many hedge times a put waits for a slow owner. */
     private static final int PATIENCE = 10;

@@ -13,6 +13,8 @@ import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -38,6 +40,7 @@ import java.util.Map;
  * nested patch also waits for the owner that may have applied the one before it (rule 41). After an interruption, each
  * write waits for the owners that may have acknowledged writes without this node (rule 48).
  */
+@ForReleasesWithout(Addition.READS_OF_HINTS)
 final class ReadBeforeWrite implements WritePhase {
     private static final int FALLBACKS_MAX = 8;
 

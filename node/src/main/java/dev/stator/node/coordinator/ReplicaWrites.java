@@ -16,6 +16,8 @@ import dev.stator.node.version.StoredRecord;
 import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #deliver} leaves out the first step: under a newer ring, the state goes to this node as to any other.
  */
+@ForReleasesWithout(Addition.RENEWALS)
 final class ReplicaWrites implements WritePhase {
     private enum Stage {
         /** W owners are in reach, and the pause is not over. */

@@ -3,9 +3,12 @@ package dev.stator.node.link;
 import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.function.Consumer;
 
 /** A store that gets states and questions: a linked one, or in a purge this one too. */
+@ForReleasesWithout(Addition.LINK_QUORUMS)
 interface Destination {
     /** Does the store take requests now? */
     boolean isUp();

@@ -7,6 +7,8 @@ import dev.stator.node.message.Reply;
 import dev.stator.node.record.RecordReader;
 import dev.stator.node.version.KeyState;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  *   <li>A key that finds no room, or fails {@value #ATTEMPTS_MAX} times, is left to the comparison.
  * </ol>
  */
+@ForReleasesWithout(Addition.LINK_QUORUMS)
 final class KeySender {
     /** Learns of each key that will not be sent. */
     interface DropListener {

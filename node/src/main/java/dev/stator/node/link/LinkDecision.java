@@ -4,11 +4,14 @@ import dev.stator.node.message.LinkDetails;
 import dev.stator.node.message.LinkProfile;
 import dev.stator.node.port.Change;
 import dev.stator.node.view.LinkedStore;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Decides whether two stores may exchange keys (PROTOCOL rules 29 and 30). Reasons read alike at both. Pure. */
+@ForReleasesWithout(Addition.LINK_QUORUMS)
 final class LinkDecision {
     private static final long CLOCKS_APART_MILLIS_MAX = 1_000;
 

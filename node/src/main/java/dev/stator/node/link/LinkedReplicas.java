@@ -7,6 +7,8 @@ import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.version.LeafSum;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** This owner and a linked store, for the comparison of one part ({@link Arcs}). */
+@ForReleasesWithout(Addition.MERKLE_PARTS)
 final class LinkedReplicas implements ComparedReplicas {
     private final LinkContext context;
     private final Destination destination;

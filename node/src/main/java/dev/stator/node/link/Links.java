@@ -19,6 +19,8 @@ import dev.stator.node.view.LinkedStore;
 import dev.stator.node.view.SweepSeen;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,6 +36,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The links of one shard to other stores (PROTOCOL §6). Without any it does nothing, and has no timer. */
+@ForReleasesWithout({Addition.PATCHES, Addition.RENEWALS})
 public final class Links {
     private static final long TICK_MILLIS = 1_000;
     /** An older report is that of a loop that stands still. */

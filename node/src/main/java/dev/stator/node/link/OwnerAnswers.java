@@ -11,6 +11,8 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Answers a linked store's question about a partition by asking its owners. Answers come later, on the loop. */
+@ForReleasesWithout(Addition.MERKLE_PARTS)
 final class OwnerAnswers {
     private OwnerAnswers() {}
 

@@ -5,6 +5,8 @@ import dev.stator.node.message.LinkReply;
 import dev.stator.node.message.LinkRequest;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.wire.Frames;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -24,6 +26,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to a node of a linked store. Requests wait for the handshake, and fail when the connection ends. */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 final class OutboundLink extends LinkFrames {
     /** What epoll writes before the reason of a failure. */
     private static final String SYSTEM_CALL = "^\\w+\\(\\.\\.\\) failed[^:]*: ";

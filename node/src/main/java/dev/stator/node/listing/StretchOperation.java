@@ -17,6 +17,8 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  *       leaves first. Then one owner is asked, and the others only if their leaves differ within its answer.
  * </ol>
  */
+@ForReleasesWithout({Addition.LISTS_AND_MOVES, Addition.LIST_SEGMENTS, Addition.LIST_SUMS})
 final class StretchOperation {
     record ListingContext(
             Ports ports,

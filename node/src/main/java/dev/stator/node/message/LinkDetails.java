@@ -1,5 +1,7 @@
 package dev.stator.node.message;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +12,7 @@ import java.util.Optional;
  * @param links the stores that the node is linked with
  * @param lagging the cluster IDs of those stores to which its link is not InStep; an older release tells none
  */
+@ForReleasesWithout(Addition.LAGGING_LINKS)
 public record LinkDetails(int level, int maxValueBytes, int maxSiblings, List<Named> links, List<String> lagging) {
     /**
      * Level 1 has these details, takes chunks, and answers with sums that W owners hold. Level 2 divides leaves into

@@ -3,11 +3,14 @@ package dev.stator.node.message;
 import dev.stator.node.version.KeyState;
 import dev.stator.node.version.LeafSum;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** An answer to the {@link Request} or {@link PartitionRequest} of the same id. */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 public sealed interface Reply extends Message {
     RequestId id();
 

@@ -3,11 +3,14 @@ package dev.stator.node.message;
 import dev.stator.node.version.CausalContext;
 import dev.stator.node.version.Sibling;
 import dev.stator.node.version.WriteIdentity;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 
 /**
  * How a write ended: done, provably not applied, or unknown (PROTOCOL §2). An unknown outcome is never reported as a
  * failure.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 public sealed interface WriteOutcome {
     /**
      * W distinct disks hold the write.

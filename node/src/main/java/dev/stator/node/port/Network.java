@@ -3,6 +3,8 @@ package dev.stator.node.port;
 import dev.stator.node.message.Feature;
 import dev.stator.node.message.Message;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Set;
 
 /**
@@ -10,6 +12,7 @@ import java.util.Set;
  * on the shard's loop; never blocks or throws. The network may lose, repeat or reorder messages: senders have deadlines
  * and retry. Messages arrive at the {@code Inbox} of the other node.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 public interface Network {
     void send(DiskId to, Message message);
 

@@ -25,6 +25,8 @@ import dev.stator.node.rocks.threads.ShardLoop;
 import dev.stator.node.rocks.threads.Worker;
 import dev.stator.ring.Key;
 import dev.stator.ring.RingState;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,7 @@ import org.slf4j.LoggerFactory;
  * <p>The engine has threads for commits, syncs, reads and saved rings. It never blocks a loop: a loop looks in memory
  * and queues writes, and the engine reports results by tasks on that loop.
  */
+@ForReleasesWithout(Addition.INDEXES)
 public final class RocksEngine implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RocksEngine.class);
     private static final long LOOP_WAIT_SECONDS = 10;

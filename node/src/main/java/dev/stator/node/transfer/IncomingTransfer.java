@@ -17,6 +17,8 @@ import dev.stator.node.view.ClusterView;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.Placement;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  *       the partition is noted as filled.
  * </ol>
  */
+@ForReleasesWithout(Addition.WRITE_RUNS)
 final class IncomingTransfer {
     record TransferContext(Ports ports, Calls calls, LocalRecords records, int partitions, int writeQuorum) {}
 

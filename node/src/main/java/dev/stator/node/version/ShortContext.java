@@ -1,5 +1,7 @@
 package dev.stator.node.version;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Optional;
  * <p>The summary has the form of a {@link KnownWrite}, so a node of an older release reads the context, and leaves the
  * older values. Pure.
  */
+@ForReleasesWithout(Addition.SHORT_CONTEXTS)
 public final class ShortContext {
     /** Marks the summary. No node gives this dot out. */
     private static final Dot SUMMARY = new Dot(new Actor(0, Integer.MAX_VALUE), 2);

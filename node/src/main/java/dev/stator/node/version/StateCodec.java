@@ -1,5 +1,7 @@
 package dev.stator.node.version;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.List;
  * <p>An object has many versions, and goes unchanged to several frames, a record and the cache. So its state keeps the
  * bytes from which it was read, or to which it was first written.
  */
+@ForReleasesWithout(Addition.RENEWALS)
 public final class StateCodec {
     private static final int KEPT_BYTES_MAX = 16 * 1024;
     private static final int VALUE = 1;

@@ -1,5 +1,8 @@
 package dev.stator.node.version;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
+
 /**
  * Spells a {@link VersionType} as one content type, as records, frames and write identities have it:
  *
@@ -11,6 +14,7 @@ package dev.stator.node.version;
  * A version that expires has its TTL as a last parameter: {@code text/plain;stator-ttl=3600000}. So every node reads
  * the format, and one of a release without fields or TTLs keeps such a version as a plain value.
  */
+@ForReleasesWithout(Addition.PATCHES)
 public final class StoredType {
     /** Clients' content types must not contain this name. */
     public static final String TTL_NAME = "stator-ttl";

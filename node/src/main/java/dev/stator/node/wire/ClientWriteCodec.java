@@ -14,10 +14,13 @@ import dev.stator.node.version.StoredType;
 import dev.stator.node.version.VersionType;
 import dev.stator.node.version.WriteIdentity;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Optional;
 
 /** Encodes the writes of clients for forwarded messages, and their outcomes for the answers. */
+@ForReleasesWithout({Addition.PATCHES, Addition.RENEWALS, Addition.SHORT_CONTEXTS})
 final class ClientWriteCodec {
     private static final int TAG_MAX_BYTES = 4 * Condition.TAG_CHARACTERS_MAX;
     private static final int CONTENT_TYPE_MAX_BYTES = 1024;

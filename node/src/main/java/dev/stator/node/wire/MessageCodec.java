@@ -19,6 +19,8 @@ import dev.stator.node.version.MalformedBytesException;
 import dev.stator.node.version.StateCodec;
 import dev.stator.ring.Key;
 import dev.stator.ring.RingStateCodec;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +31,7 @@ import java.util.Map;
  * computes: replicas and coordinators call {@link dev.stator.node.version.Sibling#isIntact}, and so notice damage at
  * any hop.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 public final class MessageCodec {
     /** The version of this encoding; each frame carries it. */
     static final int VERSION = 1;

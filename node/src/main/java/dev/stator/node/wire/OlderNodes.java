@@ -3,6 +3,8 @@ package dev.stator.node.wire;
 import dev.stator.node.message.Feature;
 import dev.stator.node.message.Generation;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +15,7 @@ import java.util.stream.Collectors;
  * Remembers the nodes whose last welcome showed an older release (PROTOCOL rule 40). Such a node counts while it is
  * down, and until gossip shows that it has started again: it may then run another release. Any thread.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 final class OlderNodes {
     private record Heard(int level, Generation generation) {}
 

@@ -4,6 +4,8 @@ import dev.stator.node.message.Message;
 import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSource;
 import dev.stator.node.version.MalformedBytesException;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The dialling end of one connection: TLS, hello, welcome; from then on messages go out and only pongs come back. After
  * {@link #abandon} it no longer calls its {@link Peer}. On the shard's loop.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 final class OutboundSession extends ByteToMessageDecoder {
     private static final int FRAME_BYTES_MAX = 4096;
 

@@ -9,6 +9,8 @@ import dev.stator.node.message.RequestId;
 import dev.stator.node.message.RingMessage;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.Future;
 import java.net.InetAddress;
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>A failed dial and a lost connection lead to WAITING and drop the queue: senders have deadlines and retry. Messages
  * that arrive while the peer waits or dials are queued. On the shard's loop.
  */
+@ForReleasesWithout(Addition.PROTOCOL_LEVELS)
 final class Peer implements DialTurns.Dialler {
     private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
 

@@ -4,6 +4,8 @@ import dev.stator.node.message.SessionGenerations;
 import dev.stator.node.version.ByteSink;
 import dev.stator.node.version.ByteSource;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 
 /**
  * The answer of a node that accepts a {@link Hello}. A later release may append fields, which an earlier one does not
@@ -14,6 +16,7 @@ import dev.stator.ring.DiskId;
  * @param servingMillis for how long the called node has served clients. A release without a warm-up does not say it,
  *     and counts as having always served them
  */
+@ForReleasesWithout(Addition.WARM_UP)
 record Welcome(
         DiskId diskId,
         long session,

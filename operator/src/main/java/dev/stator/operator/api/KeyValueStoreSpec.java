@@ -2,6 +2,8 @@ package dev.stator.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
         reason = Rules.FORBIDDEN)
 @ValidationRule(value = Rules.RESTORE_UNLINKED, message = Rules.RESTORE_UNLINKED_MESSAGE, fieldPath = ".links")
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ForReleasesWithout(Addition.LATER_SETTINGS)
 public record KeyValueStoreSpec(
         @JsonPropertyDescription(
                 "replication sets the number of replicas of each key, and the read and write quorums. It is immutable.")

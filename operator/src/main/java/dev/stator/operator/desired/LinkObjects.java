@@ -13,6 +13,8 @@ import dev.stator.operator.link.LinkCopy;
 import dev.stator.operator.link.LinkState;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.ring.link.LinksDocument;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
  * The state is in a Secret of its own, which stays as long as the volumes. The Secret that pods mount has it too,
  * beside the nodes' file, so either of the two may be deleted.
  */
+@ForReleasesWithout(Addition.LINK_QUORUMS)
 public final class LinkObjects {
     private static final String STATE = "link-state.json";
     private static final String ADDRESS = "address";

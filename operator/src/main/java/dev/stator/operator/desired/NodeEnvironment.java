@@ -4,6 +4,8 @@ import dev.stator.operator.api.KeyValueStore;
 import dev.stator.operator.api.KeyValueStoreSpec;
 import dev.stator.operator.api.Rebalance;
 import dev.stator.ring.change.RebalanceSettings;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the environment of a node's container: one variable per key of the node's configuration. */
+@ForReleasesWithout({Addition.LISTS_AND_MOVES, Addition.LATER_SETTINGS, Addition.LINKS, Addition.RELOADED_SETTINGS})
 final class NodeEnvironment {
     static final String DATA = "/data";
     static final String TLS = "/etc/stator/tls";

@@ -9,6 +9,8 @@ import dev.stator.operator.plan.model.Observed;
 import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.model.StoreEvent;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.stream.Collectors;
  *   <li>A store that no entry names is paused for a day, and then given up for good.
  * </ol>
  */
+@ForReleasesWithout(Addition.LINKS)
 public final class LinkPlan {
     private static final Duration GRACE = Duration.ofDays(1);
 

@@ -16,6 +16,8 @@ import dev.stator.operator.plan.model.Reason;
 import dev.stator.operator.plan.ring.PoolSizes;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -50,6 +52,7 @@ import java.util.stream.Stream;
  * its budget is open and its ring is stable. It does not wait for a lost disk while nodes of the first version run,
  * which cannot replace it before they are upgraded.
  */
+@ForReleasesWithout(Addition.LISTS_AND_MOVES)
 final class Rollout {
     private static final Hold CLOSING =
             Hold.waiting(Reason.BudgetClosed, "the PodDisruptionBudget is being closed for the next group of pods");

@@ -1,5 +1,7 @@
 package dev.stator.ring.link;
 
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param reliesOn the nodes whose writes this report leaves to their own reports
  * @param reliesOnAllBut in a brief report, the members on which it does not rely; it relies on all others
  */
+@ForReleasesWithout(Addition.LINK_QUORUMS)
 public record LinkReport(
         String name,
         String clusterId,

@@ -5,6 +5,8 @@ import dev.stator.ring.RingEpoch;
 import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The page {@code /status}. A node fills in the fields once, and leaves out those that are null. A reader keeps the
  * default of each field that the page lacks. A missing number is null wherever it must not count as zero.
  */
+@ForReleasesWithout({Addition.LINKS, Addition.BRIEF_STATUS})
 public final class StatusDocument {
     public record Hints(
             long count, long bestEffort, @Nullable Long bytes, long oldestSeconds) {}

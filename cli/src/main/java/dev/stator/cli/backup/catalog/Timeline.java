@@ -1,6 +1,8 @@
 package dev.stator.cli.backup.catalog;
 
 import dev.stator.cli.backup.format.Header;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.function.Function;
  *
  * The times of files decide nothing else, since a copy of a backup has new ones. Pure.
  */
+@ForReleasesWithout(Addition.STORE_TIME)
 public final class Timeline {
     /** Clocks that differ by less count as right. */
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);

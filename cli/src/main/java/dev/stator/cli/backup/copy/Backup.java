@@ -17,6 +17,8 @@ import dev.stator.cli.backup.format.Manifest;
 import dev.stator.cli.backup.format.Part;
 import dev.stator.cli.backup.store.Source;
 import dev.stator.cli.text.PrintableText;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -44,6 +46,7 @@ import java.util.stream.IntStream;
  *
  * So the last share ends well only if the backup is complete.
  */
+@ForReleasesWithout({Addition.LIST_SEGMENTS, Addition.LIST_SUMS})
 public final class Backup {
 
     /**

@@ -11,6 +11,8 @@ import dev.stator.cli.backup.format.PartWriter;
 import dev.stator.cli.backup.store.Source;
 import dev.stator.cli.data.ListingFailed;
 import dev.stator.cli.text.ProgressLine;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -23,6 +25,7 @@ import java.util.function.DoubleSupplier;
  * Copies ranges of the ring into the folder of a backup, several at a time. A range is a series of parts, each with
  * a piece of the key list. Its checkpoint is written after each part, so it names only files that exist.
  */
+@ForReleasesWithout(Addition.LIST_SEGMENTS)
 final class RangeCopies {
     private static final int RANGES_AT_ONCE = 4;
 

@@ -2,6 +2,8 @@ package dev.stator.cli.backup.format;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * @param hasStoreTime whether the store's clock dates the backup; older releases take the clock of the command
  * @param follows the backups that existed when this one began, although they are dated later
  */
+@ForReleasesWithout({Addition.LIST_SUMS, Addition.STORE_TIME})
 public record Header(
         int format,
         String name,

@@ -3,6 +3,8 @@ package dev.stator.cli.backup.format;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.stator.cli.backup.destination.ChannelInput;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -22,6 +24,7 @@ import java.util.function.Predicate;
  *
  * One piece of the list is in memory at a time. One thread.
  */
+@ForReleasesWithout(Addition.LIST_SUMS)
 public final class KeyList {
     /** A piece ends with the page that reaches this length before compression. */
     public static final int PIECE_BYTES = 8 << 20;

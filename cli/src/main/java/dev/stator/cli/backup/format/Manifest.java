@@ -3,6 +3,8 @@ package dev.stator.cli.backup.format;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.stator.cli.text.PrintableText;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import dev.stator.ring.text.CountText;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  * @param bytes of all parts
  * @param keyList empty in a full backup if the store or the command runs an older release
  */
+@ForReleasesWithout(Addition.LIST_SUMS)
 public record Manifest(
         Header backup,
         Instant ended,

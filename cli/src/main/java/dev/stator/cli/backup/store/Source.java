@@ -9,6 +9,8 @@ import dev.stator.cli.text.PrintableText;
 import dev.stator.client.Answer;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
  * @param hasSums whether the node that was asked lists the sums of keys
  * @param valueBytesMax its limit for one value
  */
+@ForReleasesWithout({Addition.LIST_SEGMENTS, Addition.LIST_SUMS})
 public record Source(
         StatorClient client, String name, String clusterId, int ranges, boolean hasSums, long valueBytesMax) {
     private static final ObjectMapper JSON = new ObjectMapper();

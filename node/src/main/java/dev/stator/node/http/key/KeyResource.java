@@ -19,6 +19,8 @@ import dev.stator.node.version.ImportMarks;
 import dev.stator.node.version.StoredType;
 import dev.stator.node.version.Version;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -41,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * calls it with a whole request. It passes that to the {@link Gateway}, and turns the outcome into the answer. Any
  * thread.
  */
+@ForReleasesWithout({Addition.PATCHES, Addition.RENEWALS})
 public final class KeyResource {
     private static final Logger log = LoggerFactory.getLogger(KeyResource.class);
     private static final int CONTENT_TYPE_MAX = 1024;

@@ -8,6 +8,8 @@ import dev.stator.node.version.ContextToken;
 import dev.stator.node.version.ImportMarks;
 import dev.stator.node.version.MalformedBytesException;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import dev.stator.ring.text.Durations;
 import dev.stator.ring.text.Times;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -21,6 +23,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the headers of a request. The node answers a malformed header with a 400 and never ignores it. */
+@ForReleasesWithout(Addition.EXACT_EXPIRIES)
 public final class RequestOptions {
     static final int TIMEOUT_DEFAULT_MILLIS = 5_000;
     static final int TIMEOUT_MAX_MILLIS = 10_000;

@@ -1,6 +1,8 @@
 package dev.stator.node.rocks.commit;
 
 import dev.stator.node.rocks.index.RecordIndex;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.rocksdb.WriteBatch;
  *   <li>This release writes the number twice, without that byte. The two are equal until another release writes.
  * </ul>
  */
+@ForReleasesWithout(Addition.INDEXES)
 public final class GroupCount {
     // shorter than any RecordKey, so outside of all partitions
     private static final byte[] GROUPS_KEY = {0};

@@ -2,6 +2,8 @@ package dev.stator.node.rocks.encoding;
 
 import dev.stator.node.port.Change;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.List;
  * 0xff, partition, key   nothing                  for lists by prefix
  * </pre>
  */
+@ForReleasesWithout(Addition.INDEXES)
 public final class IndexKey {
     private static final byte POSITIONS = (byte) 0xfe;
     private static final byte NAMES = (byte) 0xff;

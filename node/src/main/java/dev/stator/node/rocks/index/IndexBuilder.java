@@ -10,6 +10,8 @@ import dev.stator.node.rocks.encoding.QueuedWrite;
 import dev.stator.node.rocks.threads.Worker;
 import dev.stator.node.version.ByteSink;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * Indexes the records that an older release has written, on a thread of its own and within the node's background
  * budget. It waits while the disk is almost full. Until it has passed a partition, requests read whole records there.
  */
+@ForReleasesWithout(Addition.INDEXES)
 public final class IndexBuilder {
     private static final Logger log = LoggerFactory.getLogger(IndexBuilder.class);
     private static final Storage.PageLimit PAGE = new Storage.PageLimit(256, 256 << 10);

@@ -11,6 +11,8 @@ import dev.stator.node.rocks.encoding.NoteKey;
 import dev.stator.node.rocks.encoding.QueuedWrite;
 import dev.stator.node.rocks.threads.Worker;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.concurrent.Executors;
@@ -44,6 +46,7 @@ import org.slf4j.LoggerFactory;
  * The counts are too high by what RocksDB has freed by itself. Files are never deleted by range: a dropped partition
  * may have come back meanwhile.
  */
+@ForReleasesWithout(Addition.BLOBS_AT_ANY_SIZE)
 public final class SpaceReclaimer {
     private static final Logger log = LoggerFactory.getLogger(SpaceReclaimer.class);
 

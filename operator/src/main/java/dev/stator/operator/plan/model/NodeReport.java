@@ -5,6 +5,8 @@ import dev.stator.ring.RingEpoch;
 import dev.stator.ring.change.DiskReport;
 import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +29,7 @@ import java.util.Set;
  * @param diskReport its progress with changes of the ring; nodes of the first version do not report it
  * @param links its links to other stores; empty if its release knows no links
  */
+@ForReleasesWithout({Addition.LISTS_AND_MOVES, Addition.BRIEF_STATUS})
 public record NodeReport(
         DiskId diskId,
         String clusterId,

@@ -8,6 +8,8 @@ import dev.stator.ring.Location;
 import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import dev.stator.ring.RingState;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +30,7 @@ import java.util.TreeMap;
  *   <li>One host holds two owners of a partition, and there are enough hosts for all.
  * </ul>
  */
+@ForReleasesWithout(Addition.LISTS_AND_MOVES)
 final class MemberZones {
     private final Observed seen;
     private final RingState ring;

@@ -21,6 +21,8 @@ import dev.stator.ring.change.Progress;
 import dev.stator.ring.change.RingChange;
 import dev.stator.ring.change.Target;
 import dev.stator.ring.plan.PlacementPlanner;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +51,7 @@ import java.util.stream.Collectors;
  *   <li>Nodes that report an older ring than the recorded one get the recorded one.
  * </ol>
  */
+@ForReleasesWithout(Addition.LISTS_AND_MOVES)
 public sealed interface RingDecision {
     /**
      * The next ring. The operator records it first, and sends it to nodes when that has succeeded.
