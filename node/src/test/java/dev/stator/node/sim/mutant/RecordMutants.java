@@ -21,7 +21,10 @@ final class RecordMutants {
                     .in("record/Records", "if (!takeAtOnce(key, waiter)) {", "if (waiter != null) {"),
             breaking("rule 4: a local read error is never empty", "read error = empty")
                     .foundBy(9)
-                    .in("record/DiskReads", "reader.failed(failed.reason());", "reader.found(StoredRecord.ABSENT);"),
+                    .in(
+                            "record/DiskReads",
+                            "reader.failed(failed.reason());",
+                            "reader.found(dev.stator.node.version.StoredRecord.ABSENT);"),
             breaking("rule 4: readers see applied batches only", "cache filled before the batch is applied")
                     .foundBy(4)
                     .in(

@@ -4,6 +4,7 @@ import dev.stator.operator.plan.model.CertificateEnds;
 import dev.stator.operator.plan.model.ConditionValue;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Reason;
+import dev.stator.ring.text.CountText;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -37,7 +38,7 @@ final class CertificateCheck {
         if (left.compareTo(ends.warnedBefore()) < 0) {
             return ConditionValue.yes(
                     Reason.CertificateExpiresSoon,
-                    which + " expires in " + left.toDays() + " days, at " + first
+                    which + " expires in " + CountText.of(left.toDays(), "day") + ", at " + first
                             + (isOfNodes || ends.secret().isEmpty()
                                     ? ", and could not be renewed: see the operator's log"
                                     : ": renew the one in Secret "
