@@ -347,6 +347,8 @@ class OnCallIT {
     @Test
     void diskIsLostWhileTheOperatorIsGone() {
         stopOperator();
+        assertThatThrownBy(() -> Runbook.at("replace-a-disk").run(kubectl, 0, Map.of()))
+                .hasMessageContaining("may be out of date");
         kubectl.run("delete", "pvc", "data-" + NODE, "--wait=false");
         kubectl.run("delete", "pod", NODE);
         incident = new Incident(prometheus, kubectl);
