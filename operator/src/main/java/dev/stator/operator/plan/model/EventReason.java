@@ -89,7 +89,10 @@ public enum EventReason {
      * A StatefulSet was scaled by hand, and is set back. Change {@code replicas} in the store's {@code spec} instead.
      */
     ScalingUndone,
-    /** A sidecar has outlived a backup or a restore, so the operator has completed the Job. */
+    /**
+     * A sidecar has outlived a backup or a restore, so the operator has completed the Job and deleted its pods with
+     * their logs. See docs/operate/BACKUP.md, "Quotas, policies and sidecars".
+     */
     SidecarStopped,
     /** The annotation {@code stator.dev/force-remove} names an unknown disk ID. */
     StoreNotRemoved

@@ -69,6 +69,7 @@ public enum Reason {
     OldDefinition,
     /**
      * The store has a public load balancer without {@code loadBalancerSourceRanges}, so anybody can read and write it.
+     * Set that field in {@code spec.service}, or use an internal load balancer.
      */
     OpenToTheInternet,
     /** Retained volumes keep their storage class. See docs/operate/DRAINS.md, "Move to a new pool". */
@@ -96,7 +97,10 @@ public enum Reason {
     RetainedVolumesMismatch,
     /** Two nodes have different rings of one epoch. See docs/OPERATIONS.md, "A disk that was copied". */
     RingConflict,
-    /** A node has a newer ring than the ConfigMap {@code cart-ring}, so a change cannot go on. */
+    /**
+     * A node has a newer ring than the ConfigMap {@code cart-ring}, so a change waits until the operator has taken over
+     * that ring. If this lasts, check that the operator reaches the nodes on port 7000.
+     */
     RingIsOld,
     /** The ConfigMap {@code cart-ring} is damaged. Delete it, and the operator recovers the ring from the nodes. */
     RingUnreadable,
@@ -112,7 +116,7 @@ public enum Reason {
     TooFew,
     /** Some partitions have too few ready owners. See docs/OPERATIONS.md, "Too few replicas are reachable". */
     TooFewOwners,
-    /** Fewer than N nodes would remain after the change. Keep more nodes. */
+    /** The store has fewer than N nodes, or would have after the change. Add nodes, or keep more. */
     TooFewStores,
     /** The store has more nodes or partitions than Stator is designed for. See docs/operate/LARGE-STORES.md. */
     TooLarge,
@@ -161,7 +165,10 @@ public enum Reason {
     NodesNotHeard,
     /** A pod is missing or not ready, and the message says why. See docs/OPERATIONS.md, "A node that is down". */
     NodesNotReady,
-    /** The operator refuses the store, and so does not check it. The condition Ready says why. */
+    /**
+     * The operator may not or cannot change the store, and so does not check this condition. The condition Ready says
+     * why.
+     */
     NotLooked,
     /** A node has not reported what this condition depends on. */
     NotReported,
@@ -201,7 +208,10 @@ public enum Reason {
     Stopping,
     /** A move waits until a node has applied the newest ring. */
     StoreBehind,
-    /** A node that leaves still has to deliver its hints. */
+    /**
+     * A node that leaves owns no more partitions, but is unreachable, has not confirmed that it refuses writes, or
+     * still has hints to deliver. The message says which.
+     */
     StoreLeaving,
     /** A move waits for a node that does not answer. */
     StoreSilent,

@@ -35,7 +35,12 @@ class ConditionsPageTest {
             ## Conditions
             %s
             ## Reasons
-            While a change waits, `status.operation.phase` has one of these reasons too.
+            While a change waits, `status.operation.phase` has one of these reasons too. In the names of some reasons,
+            such as StoreInDoubt and TooFewStores, "store" means the disk of one node.
+
+            Read the reason even if a condition has its usual value. OwnersShareHost and OldDefinition come with
+            Degraded=False, OtherStorageClass with Progressing=False, and CertificateExpiresSoon and OpenToTheInternet
+            with TLSServing=True.
             %s
             ## Events
             Most changes of a condition cause an event with the condition's reason. The following reasons belong to
