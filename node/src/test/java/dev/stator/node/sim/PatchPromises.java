@@ -203,12 +203,23 @@ final class PatchPromises implements Checker {
         List<Attempt> all = attempts.of(operation.key());
         int first = all.stream().map(Attempt::write).toList().indexOf(write);
         List<Attempt> making = all.subList(Math.max(0, first), all.size()).stream()
-                .filter(one -> !one.state().values().isEmpty())
-                .filter(one -> EntityTag.identityOf(one.state().values()).equals(tag))
+                .filter(one -> hasTag(one.state(), tag))
                 .toList();
-        if (!making.isEmpty() && making.stream().noneMatch(one -> one.write() == write)) {
+        // The patch's own attempts also make an ETag when they merge, and a later patch that changes nothing keeps it.
+        boolean isOwn = making.stream().anyMatch(one -> one.write() == write)
+                || all.stream()
+                        .filter(one -> one.write() == write)
+                        .map(Attempt::state)
+                        .reduce(KeyState::merge)
+                        .filter(merged -> hasTag(merged, tag))
+                        .isPresent();
+        if (!making.isEmpty() && !isOwn) {
             history.violated("a retry returns no ETag of a later write", operation + " has that of " + making);
         }
+    }
+
+    private static boolean hasTag(KeyState state, WriteIdentity tag) {
+        return !state.values().isEmpty() && EntityTag.identityOf(state.values()).equals(tag);
     }
 
     private void checkShown(Operation get, DottedSet read, JsonNode shown) {
