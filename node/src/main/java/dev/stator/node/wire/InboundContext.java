@@ -10,6 +10,7 @@ import dev.stator.ring.RingState;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -32,10 +33,11 @@ record InboundContext(
         Thread.UncaughtExceptionHandler bugs) {
 
     String nameOf(DiskId diskId) {
-        return ring.ring()
-                .flatMap(known -> known.member(diskId))
-                .map(Member::name)
-                .orElse(diskId.toString());
+        return memberName(diskId).orElse(diskId.toString());
+    }
+
+    Optional<String> memberName(DiskId diskId) {
+        return ring.ring().flatMap(known -> known.member(diskId)).map(Member::name);
     }
 
     Set<DiskId> removed() {

@@ -175,9 +175,11 @@ public final class Internode implements AutoCloseable {
                 .or(() -> Optional.ofNullable(callers.get(diskId)).map(Caller::endpoint));
     }
 
-    /** Returns the name of a node for the log, or its disk ID if the ring does not have it. Any thread. */
+    /** Names a node for the log. If the ring lacks it, its host names the pod, or else its disk ID. Any thread. */
     public String nameOf(DiskId diskId) {
-        return node.map(started -> started.nameOf(diskId)).orElse(diskId.toString());
+        return node.flatMap(started -> started.memberName(diskId))
+                .or(() -> endpointOf(diskId).map(Endpoint::host))
+                .orElse(diskId.toString());
     }
 
     /** Returns whether the ring has removed the disk. Its node may run on another one, and is not down then. */

@@ -460,6 +460,9 @@ final class InternodeTest {
         blank.send(0, one.id, new RingMessage.Pull(0));
 
         assertThat(one.nextArrival().message()).isEqualTo(new RingMessage.Pull(0));
+        assertThat(one.internode.nameOf(blank.id)).isEqualTo(blank.member().name());
+        assertThat(blank.internode.nameOf(one.id))
+                .isEqualTo(one.member().endpoint().host());
     }
 
     @Test
