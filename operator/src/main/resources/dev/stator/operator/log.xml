@@ -19,7 +19,8 @@
     <else>
       <appender name="STDOUT" class="ch.qos.logback.core.ConsoleAppender">
         <encoder>
-          <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0} %msg%n</pattern>
+          <!-- A failed request has about 90 frames of libraries, which would push its cause out of the last lines. -->
+          <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0} %msg%n%ex{6, io.fabric8, io.javaoperatorsdk, java.base/, java.net.http/}</pattern>
         </encoder>
       </appender>
     </else>

@@ -15,12 +15,17 @@ import ch.qos.logback.core.status.Status;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogFormatTest {
+    private static final String OF_OPERATOR = "src/main/resources/dev/stator/operator/log.xml";
+
     @ParameterizedTest
-    @ValueSource(strings = {"src/main/resources/dev/stator/operator/log.xml", "../node/src/main/resources/logback.xml"})
+    @ValueSource(strings = {OF_OPERATOR, "../node/src/main/resources/logback.xml"})
     void logIsJsonOnRequestAndTextOtherwise(String settings) throws IOException, JoranException {
         String json = line(settings, "json");
 
@@ -31,7 +36,27 @@ class LogFormatTest {
         assertThat(line(settings, "plain")).matches("\\S+Z WARN  Peer a \"peer\" is down\\R");
     }
 
+    @Test
+    void causeOfAFailedRequestIsInTheOperatorsLastTwentyLines() throws JoranException {
+        StackTraceElement[] frames = new StackTraceElement[90];
+        Arrays.fill(frames, new StackTraceElement("io.fabric8.Client", "send", "Client.java", 1));
+        Arrays.fill(frames, 40, 60, new StackTraceElement("dev.stator.Pass", "run", "Pass.java", 1));
+        Exception cause = new IOException("pods is forbidden");
+        cause.setStackTrace(Arrays.copyOf(frames, 80));
+        Exception failure = new IllegalStateException("the pass has failed", cause);
+        failure.setStackTrace(frames);
+
+        String text = line(OF_OPERATOR, "plain", failure);
+
+        assertThat(text.lines()).hasSizeLessThan(20);
+        assertThat(text).contains("pods is forbidden", "dev.stator.Pass.run").doesNotContain("io.fabric8");
+    }
+
     private static String line(String settings, String format) throws JoranException {
+        return line(settings, format, null);
+    }
+
+    private static String line(String settings, String format, @Nullable Throwable error) throws JoranException {
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
         context.putProperty("LOG_FORMAT", format);
@@ -42,7 +67,7 @@ class LogFormatTest {
                 .as("Logback would print these at each start")
                 .allMatch(status -> status.getLevel() == Status.INFO);
         ILoggingEvent event = new LoggingEvent(
-                "", context.getLogger("Peer"), Level.WARN, "a {} is down", null, new Object[] {"\"peer\""});
+                "", context.getLogger("Peer"), Level.WARN, "a {} is down", error, new Object[] {"\"peer\""});
         OutputStreamAppender<ILoggingEvent> out = (OutputStreamAppender<ILoggingEvent>)
                 context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("STDOUT");
         return new String(out.getEncoder().encode(event), StandardCharsets.UTF_8);
