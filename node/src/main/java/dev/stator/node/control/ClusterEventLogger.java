@@ -5,6 +5,7 @@ import dev.stator.node.message.DiskState;
 import dev.stator.node.message.Generation;
 import dev.stator.node.message.MemberRecord;
 import dev.stator.node.wire.Internode;
+import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -21,8 +22,10 @@ public record ClusterEventLogger(String node, Internode internode, Consumer<Thro
 
     @Override
     public void ringSeen(RingState ring) {
-        log.info(
-                "ring applied epoch={} members={}", ring.epoch(), ring.members().size());
+        long members = ring.members().values().stream()
+                .filter(member -> member.state() != Member.State.LEFT)
+                .count();
+        log.info("ring applied epoch={} members={}", ring.epoch(), members);
         internode.ringChanged(ring);
     }
 
