@@ -29,6 +29,7 @@ final class Prometheus {
     private static final Pattern TIME = Pattern.compile("(\\[|offset |\"for\":\")([0-9]+)([mh])");
     private static final String LAG_MAX = "(stator_link_lag_seconds) > ";
 
+    private static final String PAUSE_MAX = "s])) > 0.2\",\"for\":\"";
     private static final String SERVER = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRoleBinding
@@ -97,14 +98,16 @@ final class Prometheus {
 
     /**
      * Divides the windows and waits of rules or queries, and the one threshold that is a waiting time. The window for
-     * restarts stays longer, since kubelet's back-off is not divided.
+     * restarts stays longer, since kubelet's back-off is not divided. The wait for pauses gets the two minutes for
+     * which a node reports each one, or a single pause would count as many.
      */
     static String divided(String rules) {
         return TIME.matcher(rules)
                 .replaceAll(time -> time.group(1)
                         + Integer.parseInt(time.group(2)) * (time.group(3).equals("h") ? 3600 : 60) / DIVISOR + "s")
                 .replace(LAG_MAX + 600, LAG_MAX + 600 / DIVISOR)
-                .replace("[" + 1800 / DIVISOR + "s]) >= 3", "[600s]) >= 3");
+                .replace("[" + 1800 / DIVISOR + "s]) >= 3", "[600s]) >= 3")
+                .replace(PAUSE_MAX + 900 / DIVISOR, PAUSE_MAX + (900 / DIVISOR + 120));
     }
 
     private static ObjectNode config(JsonNode podMonitor) {
