@@ -9,7 +9,7 @@ import java.util.List;
  *
  * <p>The optimizing compiler waits until code runs often. Otherwise a starting node compiles code that runs only once,
  * and several nodes may share few cores. The compiler also inlines less, which halves the time that it needs. The
- * options are chosen on the Java of the images, and BENCHMARKS has their effects.
+ * options are chosen on the Java of the images.
  */
 public final class NodeJavaOptions {
     public static final List<String> COMMON = List.of(

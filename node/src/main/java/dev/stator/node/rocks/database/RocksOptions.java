@@ -33,7 +33,7 @@ public record RocksOptions(
         Duration bufferedSyncDelay,
         double stagger) {
     /**
-     * A record of this size goes to a blob file, in a database of any size. docs/reference/BENCHMARKS.md has the
+     * A record of this size goes to a blob file, in a database of any size. docs/internals/STORAGE.md has the
      * reasons.
      */
     public static final long BLOB_BYTES_MIN = 2048;
