@@ -201,7 +201,7 @@ class OnCallIT {
 
     @Test
     void nodeIsKilledAgainAndAgain() {
-        faults.killAgainAndAgain(NODE, Duration.ofSeconds(12));
+        faults.killAgainAndAgain(NODE, Duration.ofSeconds(6));
 
         int minutes = 60; // five in real time, since kubelet's back-off is not divided
         assertThat(incident.awaitAlert("StatorNodeRestarting", minutes, STORE, NODE))

@@ -48,12 +48,16 @@ record PodFaults(Machine machine, Kubectl kubectl) {
         machine.run(List.of("sh", "-c", SIGNAL, "signal", uid(pod), signal)).orFail();
     }
 
-    /** Kills the node's process whenever it has run for this long, until the pod is replaced. */
+    /** Kills the node's process whenever it has been ready for this long, until the pod is replaced. */
     void killAgainAndAgain(String pod, Duration lifetime) {
-        String loop = "(while [ -d /var/lib/kubelet/pods/$1 ]; do sh -c \"$2\" signal $1 0 && sleep $3; "
-                + "sh -c \"$2\" signal $1 KILL; sleep 1; done) >/dev/null 2>&1 </dev/null &";
-        machine.run(List.of("sh", "-c", loop, "loop", uid(pod), SIGNAL, String.valueOf(lifetime.toSeconds())))
-                .orFail();
+        String loop = """
+                (while [ -d /var/lib/kubelet/pods/$1 ]; do
+                  sh -c "$2" signal $1 0 && kubectl -n %s wait pod/%s --for=condition=Ready && sleep %d &&
+                    sh -c "$2" signal $1 KILL
+                  sleep 3
+                done) >/dev/null 2>&1 </dev/null &
+                """.formatted(kubectl.namespace(), pod, lifetime.toSeconds());
+        machine.run(List.of("sh", "-c", loop, "loop", uid(pod), SIGNAL)).orFail();
     }
 
     private String uid(String pod) {
