@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import dev.stator.testkit.ManualPage;
 import dev.stator.testkit.TestPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +99,47 @@ class ReleaseFilesIT {
                 .contains("the registry " + nobody + " does not answer")
                 .doesNotContain("building");
         assertThat(release.file("SHA256SUMS")).as("the earlier release").exists();
+    }
+
+    @Test
+    void versionThatTheRegistryHasIsNotReplaced() {
+        Shell.Result again = inCheckout.bash("./release --registry " + release.registry(), 600);
+
+        assertThat(again.exit()).isOne();
+        assertThat(again.err()).contains("already has the version " + release.version());
+    }
+
+    @Test
+    void missingLoginEndsTheCommandBeforeItBuilds() throws IOException {
+        HttpServer registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry.createContext("/", exchange -> {
+            exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"registry\"");
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+        });
+        registry.start();
+        try {
+            String host = "127.0.0.1:" + registry.getAddress().getPort();
+
+            Shell.Result result = inCheckout.bash("./release --registry " + host + "/team", 600);
+
+            assertThat(result.exit()).isOne();
+            assertThat(result.err()).contains("crane auth login " + host).doesNotContain("building");
+        } finally {
+            registry.stop(0);
+        }
+    }
+
+    @Test
+    void chartAndManifestNameTheRegistry() {
+        String values = "tar xzOf '" + release.file("stator-VERSION.tgz") + "' stator/values.yaml";
+
+        assertThat(inCheckout.bash(values, 60).orFail().out()).contains("registry: \"" + release.registry() + "\"");
+        assertThat(release.file("install.yaml"))
+                .content()
+                .contains(Stream.of("operator", "node", "cli")
+                        .map(name -> release.registry() + "/stator-" + name + ":" + release.version())
+                        .toList());
     }
 
     @Test
