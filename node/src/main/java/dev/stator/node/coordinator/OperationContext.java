@@ -14,7 +14,6 @@ import dev.stator.node.port.Calls;
 import dev.stator.node.port.Clock;
 import dev.stator.node.port.Network;
 import dev.stator.node.port.Ports;
-import dev.stator.node.port.RecentLatency;
 import dev.stator.node.port.Requester;
 import dev.stator.node.port.Telemetry;
 import dev.stator.node.port.Timers;
@@ -23,12 +22,10 @@ import dev.stator.node.record.TombstoneHorizon;
 import dev.stator.node.record.Versioning;
 import dev.stator.node.version.Renewal;
 import dev.stator.node.view.ClusterView;
-import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
 import dev.stator.ring.release.Addition;
 import dev.stator.ring.release.ForReleasesWithout;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,17 +40,8 @@ import org.jspecify.annotations.Nullable;
 /** What every operation of a shard works with: ports, records, and the present view of the cluster. */
 @ForReleasesWithout({Addition.PATCHES, Addition.RENEWALS})
 final class OperationContext {
-    /** How many hedge times a put waits for a slow owner. */
-    private static final int PATIENCE = 10;
-
     /** Expired fields take little space, so a linked store keeps them much longer than a renewal needs to arrive. */
     private static final long LINKED_SETTLED_MILLIS = 86_400_000;
-
-    private static final long RESEND_MILLIS = 400;
-    private static final long RESEND_MILLIS_STRAINED = 2_000;
-    private static final long RESEND_BYTES_PER_MILLI = 10_000;
-    private static final long UNCONNECTED_PATIENCE_MILLIS = 500;
-    private static final long ALIVE_PATIENCE_MILLIS = 2000;
 
     final CoordinatorSettings settings;
     final WriteHolders holders;
@@ -76,8 +64,8 @@ final class OperationContext {
     // What the operations in progress share.
     final Calls calls;
     final BiConsumer<Request.ToReplica, Consumer<Reply>> ownReplica;
-    final RecentLatency latency = new RecentLatency(95, 256).assuming(5_000_000);
     final AdmissionLimit limit;
+    final ReplicaWaits waits;
     final RingWaiters ringWaiters = new RingWaiters();
     final Map<RequestId, Requester> forwardedFor = new HashMap<>(); // the clients of forwards without an answer
     final ReturningNodes returning;
@@ -119,6 +107,7 @@ final class OperationContext {
         this.returning = new ReturningNodes(clock);
         this.limit =
                 new AdmissionLimit(settings.operationsMax(), clock.monotonic().nanos());
+        this.waits = new ReplicaWaits(clock, limit);
     }
 
     /** Did this node's disk get space so recently? Other owners have applied its nested patches until then. */
@@ -222,36 +211,5 @@ final class OperationContext {
     /** The other owners that reads ask, the nearest first. */
     List<DiskId> otherReaders(Route route) {
         return route.view().othersByReach(route.readers(), network::roundTripMillis);
-    }
-
-    /**
-     * How long a write without a condition waits for these owners' answers once it could be acknowledged without
-     * them. It may then become a sibling, so it waits long for an owner that seems alive. It waits less for one whose
-     * connection is lost, but long enough for a new connection: that owner may be the only other one that knows the
-     * last put. It does not wait for dead owners.
-     */
-    long patienceMillis(ClusterView now, Collection<DiskId> silent) {
-        long least = 0;
-        for (DiskId owner : silent) {
-            boolean isDead = now.liveness(owner) == Liveness.DEAD;
-            long patience = now.isReachable(owner) ? ALIVE_PATIENCE_MILLIS : UNCONNECTED_PATIENCE_MILLIS;
-            least = isDead ? least : Math.max(least, patience);
-        }
-        return least == 0 ? 0 : Math.max(least, PATIENCE * hedgeMillis());
-    }
-
-    /** While all operations are slow, sending again, or to more nodes, would only make them slower. */
-    long resendMillis() {
-        return limit.isStrained() ? RESEND_MILLIS_STRAINED : RESEND_MILLIS;
-    }
-
-    /** A large record takes longer to send and to write, and a second copy would delay the first. */
-    long resendMillis(long recordBytes) {
-        return Math.min(RESEND_MILLIS_STRAINED, resendMillis() + recordBytes / RESEND_BYTES_PER_MILLI);
-    }
-
-    /** How long to wait for a replica before another one is asked. */
-    long hedgeMillis() {
-        return Math.max(5, Math.min(200, latency.nanos().orElseThrow() / 1_000_000 + 1));
     }
 }

@@ -118,7 +118,7 @@ final class ReadBeforeWrite implements WritePhase {
             next.decide(plan, asked);
             return;
         }
-        long hedgeMillis = context.hedgeMillis() + (asksAll ? farthestMillis() : 0);
+        long hedgeMillis = context.waits.hedgeMillis() + (asksAll ? farthestMillis() : 0);
         timer = context.timers.after(Math.min(hedgeMillis, untilStartBy() / 2), this::hedge);
         int wanted = hints.isComplete() && !asksAll ? asked.wanted() : notAsked.size();
         for (DiskId owner : asked.awaitedOwners()) {
@@ -152,7 +152,7 @@ final class ReadBeforeWrite implements WritePhase {
 
     private void hedge() {
         Clock.Ticks now = context.clock.monotonic();
-        times.nextRoundAt(now.plusMillis(context.resendMillis()));
+        times.nextRoundAt(now.plusMillis(context.waits.resendMillis())); // this ends the wait of a cleanup
         if (isDone()) {
             next.decide(plan, asked);
             return;
@@ -179,7 +179,7 @@ final class ReadBeforeWrite implements WritePhase {
             case GO_ON -> next.decide(plan, asked);
             case REFUSE -> refuse();
             case ASK_AGAIN -> {
-                times.nextRoundAt(now.plusMillis(context.resendMillis()));
+                times.nextRoundAt(now.plusMillis(context.waits.resendMillis()));
                 askAgain();
                 timer = context.timers.after(times.waitMillis(now, mayGoOn), this::review);
             }
@@ -207,7 +207,8 @@ final class ReadBeforeWrite implements WritePhase {
         return plan.needsQuorum() && !silent.isEmpty()
                 ? half
                 : Math.min(
-                        half, context.patienceMillis(context.route(scope.key()).view(), silent));
+                        half,
+                        context.waits.patienceMillis(context.route(scope.key()).view(), silent));
     }
 
     private List<DiskId> silentOwners() {
@@ -254,7 +255,7 @@ final class ReadBeforeWrite implements WritePhase {
     }
 
     private boolean isDue(DiskId node) {
-        Clock.Ticks recently = context.clock.monotonic().plusMillis(-context.resendMillis());
+        Clock.Ticks recently = context.clock.monotonic().plusMillis(-context.waits.resendMillis());
         return !asked.hasAnswered(node)
                 && calls.values().stream()
                         .noneMatch(
@@ -265,15 +266,18 @@ final class ReadBeforeWrite implements WritePhase {
         Call call = new Call(node, isOwner, context.clock.monotonic());
         RequestId id = context.calls.open(node, isOwner ? Calls.Ask.READ : null, reply -> answered(call, reply));
         calls.put(id, call);
+        context.network.send(node, question(id, isOwner));
+    }
+
+    private Request.ToReplica question(RequestId id, boolean isForOwner) {
         Fence fence = scope.route().fence();
         int timeout = scope.remainingMillis();
-        context.network.send(
-                node,
-                !isOwner
-                        ? new Request.ReadHint(id, fence, scope.key(), timeout, plan.needsValues())
-                        : plan.needsValues()
-                                ? new Request.Read(id, fence, scope.key(), timeout, 0)
-                                : new Request.Ask(id, fence, scope.key(), timeout));
+        if (!isForOwner) {
+            return new Request.ReadHint(id, fence, scope.key(), timeout, plan.needsValues());
+        }
+        return plan.needsValues()
+                ? new Request.Read(id, fence, scope.key(), timeout, 0)
+                : new Request.Ask(id, fence, scope.key(), timeout);
     }
 
     private void answered(Call call, Reply reply) {
@@ -290,7 +294,7 @@ final class ReadBeforeWrite implements WritePhase {
                 return;
             }
             if (call.isOwner() && scope.route().readers().contains(from)) {
-                context.latency.add(context.clock.monotonic().nanosSince(call.begun()));
+                context.waits.answered(call.begun());
                 asked.add(from, answer.state());
             } else {
                 asked.addOfFallback(from, answer.state());

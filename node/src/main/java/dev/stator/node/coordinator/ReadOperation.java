@@ -143,7 +143,7 @@ final class ReadOperation {
         }
         if (!finishIfEnough() && timer == null) {
             long untilDeadline = context.clock.monotonic().millisUntil(deadline);
-            long hedgeMillis = context.hedgeMillis() + ownReadMillis;
+            long hedgeMillis = context.waits.hedgeMillis() + ownReadMillis;
             timer = context.timers.after(Math.max(0, Math.min(hedgeMillis, untilDeadline)), this::hedge);
         }
     }
@@ -176,7 +176,7 @@ final class ReadOperation {
             @Override
             public void found(StoredRecord record) {
                 if (thisRound == round && hold(record.state())) {
-                    context.latency.add(context.clock.monotonic().nanosSince(started));
+                    context.waits.answered(started);
                     own = record.state();
                     answer(context.self(), own);
                 }
@@ -259,14 +259,14 @@ final class ReadOperation {
 
     private void replied(DiskId from, Reply reply) {
         if (reply instanceof Reply.State state) {
-            context.latency.add(context.clock.monotonic().nanosSince(started));
+            context.waits.answered(started);
             if (!state.state().isWhole()) {
                 describe(from, state.state());
             } else if (hold(state.state())) {
                 answer(from, state.state());
             }
         } else if (reply instanceof Reply.Same && own != null) {
-            context.latency.add(context.clock.monotonic().nanosSince(started));
+            context.waits.answered(started);
             answer(from, own);
         } else if (reply.isStale()) {
             context.telemetry.count(Telemetry.Counter.STALE_EPOCH);

@@ -173,9 +173,10 @@ final class ReplicaWrites implements WritePhase {
                 }
             }
         }
-        long resend = context.resendMillis(state.valueSize());
+        long resend = context.waits.resendMillis(state.valueSize());
         boolean isHurried = stage == Stage.OWNERS_COUNT && !context.limit.isStrained();
-        wakeAfter(isHurried ? Math.max(PATIENCE_MILLIS_MIN, Math.min(resend, 2 * context.hedgeMillis())) : resend);
+        wakeAfter(
+                isHurried ? Math.max(PATIENCE_MILLIS_MIN, Math.min(resend, 2 * context.waits.hedgeMillis())) : resend);
     }
 
     private void wakeAfter(long millis) {
@@ -301,7 +302,7 @@ final class ReplicaWrites implements WritePhase {
         }
         if (stage == Stage.OWNERS_COUNT) {
             stage = Stage.HINTS_COUNT;
-            wakeAfter(context.resendMillis(state.valueSize()));
+            wakeAfter(context.waits.resendMillis(state.valueSize()));
             endIfEnough();
             for (DiskId diskId : route.placement().writers()) {
                 if (stage != Stage.ENDED && !isWrittenHere(diskId) && !decision.hasKept(diskId)) {
