@@ -18,7 +18,8 @@ class AdditionsTest {
     private static final Path TABLE = REPOSITORY.resolve("ring/src/main/java/dev/stator/ring/release/Addition.java");
     private static final Pattern CONSTANT = Pattern.compile("(?m)^ {4}([A-Z_]+),?$");
     private static final Pattern OLDER_RELEASE =
-            Pattern.compile("(?i)(older|earlier|first) releases?\\b|releases? without|older nodes?\\b|UNKNOWN_REQUEST");
+            Pattern.compile("(?i)(older|earlier|first) releases?\\b|releases? without|UNKNOWN_REQUEST"
+                    + "|older (than this )?(node|operator)s?\\b|downgraded");
 
     @Test
     void classThatSpeaksOfAnOlderReleaseNamesWhatThatLacks() throws IOException {

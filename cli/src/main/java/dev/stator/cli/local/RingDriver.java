@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -126,7 +127,7 @@ final class RingDriver {
             StatusDocument status =
                     NodeAdmin.status(identity.portsOf(node).adminUrl()).orElse(null);
             if (status != null && status.storeId != null) {
-                long epoch = StatusDocument.optional(status.epoch).orElse(0);
+                long epoch = Objects.requireNonNullElse(status.epoch, 0L);
                 observed.put(
                         node,
                         new Observation(

@@ -13,6 +13,8 @@ import dev.stator.node.version.LeafSum;
 import dev.stator.node.version.StoredRecord;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Key;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,6 +33,7 @@ import java.util.function.Consumer;
  *
  * Damaged states are neither merged nor sent.
  */
+@ForReleasesWithout(Addition.EARLY_PURGES)
 final class KeyRepair {
     enum Outcome {
         /** The owners are equal now, with or without a repair. */

@@ -1,6 +1,8 @@
 package dev.stator.node.control;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.Base64;
  * original's UIDs in {@code link-accounts}, and kubelet writes the pod's {@code account-token}. The token's signature
  * is not checked, since this guards against mistakes only.
  */
+@ForReleasesWithout(Addition.LINK_ACCOUNTS)
 final class RestoredPodCheck {
     static final String UNKNOWN =
             "the operator has not recorded the ServiceAccount of this pod, which may be a restored copy";

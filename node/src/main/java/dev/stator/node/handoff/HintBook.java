@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>After a start the book is loaded first, by a scan of its table. Until then no hint is taken in or dropped. An
- *   unreadable hint counts
- *       for the sweep number 0 until it can be read.
+ *       unreadable hint counts for the sweep number 0 until it can be read.
  *   <li>Hints beyond the limit in bytes are refused. The sender tries another node (FAILURES 47).
  *   <li>{@link #forget} drops a hint only if it still has the state that all owners hold.
  *   <li>Every hint begins as COUNTED: it may be one of the W copies of an acknowledged write. {@link #weaken} makes it

@@ -416,7 +416,7 @@ public final class Records {
 
         @Override
         public void found(StoredRecord record) {
-            if (isPostponed(() -> found(record))) {
+            if (postponeIfNeeded(() -> found(record))) {
                 return;
             }
             cache.put(key, record); // no taker has written it meanwhile: all wait here
@@ -431,7 +431,7 @@ public final class Records {
 
         @Override
         public void damaged(String reason) {
-            if (isPostponed(() -> damaged(reason))) {
+            if (postponeIfNeeded(() -> damaged(reason))) {
                 return;
             }
             answerAll(taker -> {
@@ -447,7 +447,7 @@ public final class Records {
         }
 
         /** Returns true if the takers cannot have this result now. It then sees to it that they get one. */
-        private boolean isPostponed(Runnable sameResult) {
+        private boolean postponeIfNeeded(Runnable sameResult) {
             if (dropsAtBegin != drops) { // the record may be gone with its partition
                 if (isDropping(key)) {
                     dropsAtBegin = drops;
@@ -483,7 +483,6 @@ public final class Records {
         private final Storage.Progress progress;
 
         Written(Key key, StoredRecord record, Pending mine, boolean isUsed, Storage.Progress progress) {
-
             this.key = key;
             this.record = record;
             this.mine = mine;

@@ -4,6 +4,8 @@ import dev.stator.operator.api.NodePool;
 import dev.stator.operator.api.PodSettings;
 import dev.stator.operator.plan.model.VolumeHost;
 import dev.stator.operator.plan.model.VolumeHost.State;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the Nodes of Kubernetes, which are called hosts here, and the hosts that volumes are bound to. Blocks. */
+@ForReleasesWithout(Addition.LATER_RIGHTS)
 public final class HostApi {
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";

@@ -1,6 +1,8 @@
 package dev.stator.operator.dependent;
 
 import dev.stator.operator.desired.Names;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * One of several installations of the operator. A Lease in each namespace says which of them manages the stores there.
  * Two of different versions would replace each other's objects without end.
  */
+@ForReleasesWithout(Addition.LATER_RIGHTS)
 public final class Installation {
     private static final String LEASE = Names.OPERATOR + "-stores";
     private static final Duration RENEWED_AFTER = Duration.ofSeconds(30);

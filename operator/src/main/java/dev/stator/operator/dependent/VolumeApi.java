@@ -9,6 +9,8 @@ import dev.stator.operator.desired.StoreObjects;
 import dev.stator.operator.plan.VolumeGrowth;
 import dev.stator.operator.plan.model.Volume;
 import dev.stator.operator.plan.ring.PoolSizes;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import dev.stator.ring.text.Times;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -42,6 +44,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the volumes of one store's nodes. Blocks; every failure of the API is an exception. */
+@ForReleasesWithout({Addition.KEPT_VOLUMES, Addition.LATER_RIGHTS, Addition.ASKED_SETTINGS})
 public final class VolumeApi {
     private static final String FINALIZER = "stator.dev/volumes";
     private static final String ARGO_CD = "argocd.argoproj.io/sync-options";

@@ -6,6 +6,8 @@ import dev.stator.operator.api.NodeResources;
 import dev.stator.operator.api.ObjectMetadata;
 import dev.stator.operator.api.PodSecurity;
 import dev.stator.operator.api.PodSettings;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Builds the pods of a pool. They fit the {@code restricted} Pod Security level: no root, a read-only root file system,
  * no rights, and no token for the API server. They write only to their volume and to a small {@code /tmp}.
  */
+@ForReleasesWithout(Addition.DEFAULT_REQUESTS)
 final class NodePodTemplate {
     /** An account that no image has. It may write only to mounted volumes. */
     private static final long USER = 65532;

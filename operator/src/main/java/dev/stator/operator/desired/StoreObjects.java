@@ -9,6 +9,8 @@ import dev.stator.operator.api.Storage;
 import dev.stator.operator.plan.FixedSettings;
 import dev.stator.operator.plan.model.Hold;
 import dev.stator.operator.plan.model.Reason;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -38,6 +40,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a store's StatefulSets, Services and NetworkPolicies. */
+@ForReleasesWithout(Addition.ASKED_SETTINGS)
 public final class StoreObjects {
     /**
      * Names volumes whose data may be lost with the host. Otherwise the cluster autoscaler would never remove that

@@ -85,7 +85,7 @@ final class Rollout {
         if (hold.isPresent()) {
             return new Wait(hold.get(), progress());
         }
-        RolloutDecision next = obstacleToGoOnBeside().map(this::nextBeside).orElseGet(this::nextOnceWhole);
+        RolloutDecision next = toleratedObstacle().map(this::nextBeside).orElseGet(this::nextOnceWhole);
         return next instanceof Wait && !next.isEvicting() ? unreachable().orElse(next) : next;
     }
 
@@ -105,7 +105,11 @@ final class Rollout {
             return new Wait(disturbance.get(), progress());
         }
         List<NodePod> group = servingGroup(due);
-        return replace(group.isEmpty() ? (due.isEmpty() ? outdated : due).subList(0, 1) : group);
+        if (!group.isEmpty()) {
+            return replace(group);
+        }
+        // In a whole store, one pod may always go. One that is leaving or holds up a drain goes last.
+        return replace((due.isEmpty() ? outdated : due).subList(0, 1));
     }
 
     /** Goes on beside the obstacle of a large store, and waits for it only if no pod may go. */
@@ -176,7 +180,7 @@ final class Rollout {
     }
 
     /** Returns why a large store is not whole, if that does not stop its rollout. */
-    private Optional<Hold> obstacleToGoOnBeside() {
+    private Optional<Hold> toleratedObstacle() {
         return areFewImpaired(seen, absences)
                         && seen.reports().values().stream().noneMatch(NodeReport::isOfFirstVersion)
                 ? absences.hold().or(() -> seen.ring().flatMap(Rollout::moving))

@@ -2,6 +2,8 @@ package dev.stator.operator.reconcile;
 
 import dev.stator.operator.dependent.StoreApi;
 import dev.stator.operator.desired.Names;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Set;
  * <p>The pods stay ready. Readiness that depended on peers would make the last survivor of a failure unready, and
  * readiness that depended on the operator would keep restarted pods from serving without it.
  */
+@ForReleasesWithout(Addition.IN_SERVICE_LABELS)
 record ServingPods(StoreApi api, List<Pod> pods, Set<String> outOfService) {
     /** Call it before a Service is written, since pods of older operators lack the label. */
     void label() {

@@ -4,8 +4,8 @@ import dev.stator.ring.RingEpoch;
 import java.util.Set;
 
 /**
- * The report of a node, from {@code /status} or the answer to {@code PUT /v1/ring}. A node that does not answer, or
- * whose answer lacks a field, has no report, and has proven nothing.
+ * The report of a node, from {@code /status}. A node that does not answer, or whose answer lacks a field,
+ * has no report, and has proven nothing.
  *
  * @param settled the newest ring epoch that the node has settled (PROTOCOL §3); NONE where there is none
  * @param unfilled the partitions that the node is joining at that epoch and has not filled

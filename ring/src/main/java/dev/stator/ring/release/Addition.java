@@ -55,6 +55,21 @@ public enum Addition {
     /** A node warms up, and tells its peers for how long it has served. Since 0.1.0. */
     WARM_UP,
 
+    // Objects that earlier operators have left in a cluster lack these.
+
+    /** No StatefulSet and no resource owns a claim. Since 139007c. */
+    KEPT_VOLUMES,
+    /** Pods have requests by default. Since 139007c. */
+    DEFAULT_REQUESTS,
+    /** A pod has the files that show whether it was restored from a backup of the cluster. Since 1600f8c. */
+    LINK_ACCOUNTS,
+    /** The operator's role covers Leases in all namespaces, namespaces, volumes and lists of hosts. Since 661c68f. */
+    LATER_RIGHTS,
+    /** A label says whether a pod is in the Service. Since 661c68f. */
+    IN_SERVICE_LABELS,
+    /** Pods and claims record all that the resource has asked for. Since 0.1.0. */
+    ASKED_SETTINGS,
+
     // Files of earlier releases lack these, and must open in every later version.
 
     /** A disk has indexes. The index of metadata came one release later. Since 1600f8c. */

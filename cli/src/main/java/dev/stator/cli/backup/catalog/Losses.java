@@ -16,7 +16,7 @@ public interface Losses {
     /** A loss has ended when at most one of so many lost keys is still missing. */
     int LOST_PER_MISSING_KEY = 20;
 
-    /** Returns how many keys of the earlier backup the later one lacks if these are that many, and otherwise 0. */
+    /** Returns how many keys of the earlier backup the later one lacks, or 0 unless that {@link #isMuch}. */
     long between(Summary earlier, Summary later) throws IOException;
 
     /** Returns the loss for which an earlier run has spared the backup, or 0. */
@@ -30,7 +30,7 @@ public interface Losses {
      *
      * @param next the one that follows it
      * @param substitutes those that may have its lost keys again
-     * @param keysMax the most keys that one has which counts as a substitute
+     * @param keysMax the number of keys of the largest substitute
      */
     record Successors(Summary next, Summary newest, List<Summary> substitutes, long keysMax) {}
 

@@ -3,6 +3,8 @@ package dev.stator.node.rocks.index;
 import dev.stator.node.rocks.encoding.IndexKey;
 import dev.stator.node.rocks.encoding.NoteKey;
 import dev.stator.node.rocks.encoding.QueuedWrite;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.rocksdb.WriteOptions;
  *
  * The commit thread holds this object's lock while it applies a group.
  */
+@ForReleasesWithout(Addition.INDEXES)
 public final class RecordIndex {
     /** Exists while the indexes are built, and has the position before which they are complete. */
     private static final byte[] BUILT_NOTE = NoteKey.of("index.built");

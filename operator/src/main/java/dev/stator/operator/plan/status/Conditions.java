@@ -26,6 +26,8 @@ import dev.stator.operator.plan.ring.RollbackDecision;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
 import dev.stator.ring.change.Obstacles;
+import dev.stator.ring.release.Addition;
+import dev.stator.ring.release.ForReleasesWithout;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
@@ -38,6 +40,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** The conditions of a store, each with the generation that it describes. */
+@ForReleasesWithout(Addition.LATER_SETTINGS)
 public final class Conditions {
 
     private static final Hold NO_RING = Hold.waiting(Reason.RingNotPublished, "no ring is published yet");
