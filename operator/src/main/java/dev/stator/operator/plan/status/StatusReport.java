@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /** Composes the status of a store, which {@code kubectl get} and {@code describe} show. */
 public final class StatusReport {
     /**
-     * Why a store keeps its pods after an upgrade of the operator: another store is upgraded first, and does not become healthy.
+     * Why a store keeps its pods after an upgrade of the operator: another store is upgraded first, and does not
+     * become healthy.
      */
     private static final int MEMBERS_MAX = 200;
 
