@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows docs/operate/INSTALL.md with the files of {@code ./release}, in a cluster that has no image of Stator. Its
- * registry runs on the loopback of the cluster's host, so the first step runs there too.
+ * registry runs on the loopback of the cluster's host, so the first step runs there too. The first commands of the
+ * pages on monitoring, upgrades and scaling follow.
  */
 @Tag("long")
 @OnKubernetes
@@ -59,11 +60,17 @@ class InstallIT {
             follow(shell, PAGE.section("4. Write a key"));
             follow(shell, PAGE.section("5. Check the backups and the alerts"));
             run(shell, ManualPage.of("operate/MONITORING.md").section("Alerts").block("bash"));
+            upgradeToTheSameVersion(shell, release);
+            Files.writeString(
+                    directory.resolve("cart.yaml"), creation.block("yaml").replace("replicas: 3", "replicas: 4"));
+            ManualPage scaling = Manual.SCALING.section("Change the size or the weights");
+            String scaled = run(shell, scaling.block("bash"));
 
             assertThat(creation.block("bash"))
                     .as("the command with which the test has created the Secret")
                     .isEqualTo(Manual.BACKUP.section("Set up backups").block("bash"));
             assertThat(withoutAge(table)).endsWith(withoutAge(creation.block("text")));
+            assertThat(withoutAge(scaled)).endsWith(withoutAge(scaling.block("text")));
             assertThat(cluster.operator()
                             .run("get", "podmonitors,prometheusrules", "-l", "release=prometheus", "-oyaml"))
                     .contains("kind: PodMonitor", "StatorNodeDown", "runbook_url");
@@ -91,6 +98,16 @@ class InstallIT {
                 """.formatted(REGISTRY);
         String push = PAGE.section("1. Push the images").block("bash").replaceFirst("=\\S+", "=" + REGISTRY);
         machine.run(List.of("sh", "-ec", registry + push)).orFail();
+    }
+
+    /** The chart keeps its values, without which the cluster would lose the alerts and the images. */
+    private static void upgradeToTheSameVersion(Shell shell, ReleaseFiles release) {
+        ManualPage upgrade = ManualPage.of("operate/UPGRADES.md").section("Upgrade");
+        String chart = release.file("stator-VERSION.tgz").getFileName().toString();
+        String printed = run(shell, upgrade.block("bash").replace("stator-VERSION.tgz", chart));
+
+        assertThat(printed.lines())
+                .containsSubsequence(upgrade.block("text").lines().toList());
     }
 
     /** Runs the commands of a step, which must print the lines that it shows. */
