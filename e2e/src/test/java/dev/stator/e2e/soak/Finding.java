@@ -9,7 +9,7 @@ enum Finding {
     FAILED_REQUEST("requests have failed"),
     ERROR("errors of nodes and warnings of backups were reported"),
     GROWTH("resources have grown beyond their bounds"),
-    EXCUSED("reads have shown a value that a later write could not see, as CONSISTENCY.md allows");
+    EXCUSED("reads have shown a value that a later write could not see, as ANOMALIES.md allows");
 
     private final String summary;
 
