@@ -13,12 +13,14 @@ import dev.stator.cli.local.LocalCommands;
 import dev.stator.operator.plan.status.FullReplication;
 import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.link.LinkReport;
+import dev.stator.ring.status.StatusDocument;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -73,47 +75,49 @@ public final class StatusCommand extends Subcommand {
     }
 
     private void print(ClusterStatus status) throws Failure {
-        long epoch = status.epoch();
-        List<Map<String, Object>> nodes = status.nodes();
-        terminal().out().println("store " + status.name() + ", ring epoch " + (epoch == 0 ? "unknown" : epoch));
-        terminal().out().println();
+        PrintStream out = terminal().out();
+        out.println("store " + status.name() + ", ring epoch " + (status.epoch() == 0 ? "unknown" : status.epoch()));
+        out.println();
+        table(status).print(out);
+        out.println();
+        FullReplication.Verdict copies = status.fullReplication();
+        out.println(
+                copies.answer() == FullReplication.Answer.YES
+                        ? "All replicas are in sync."
+                        : "Replicas may differ: " + copies.message() + ".");
+        status.links().forEach(link -> out.println(sentence(link)));
+        ClusterDirectory directory = data.directory();
+        for (NodeRow row : status.nodes()) {
+            String name = row.node().name();
+            LastExit.recent(directory, name).ifPresent(exit -> out.println("\n" + exit));
+            row.quarantine().ifPresent(why -> {
+                out.println("\n" + name + " is quarantined (in doubt) and serves no requests: " + why + ".");
+                out.println(remedies(directory, name));
+            });
+        }
+    }
+
+    private static Table table(ClusterStatus status) {
         Table table = new Table(
                 "NODE", "STATE", "SEEN BY PEERS", "PID", "PARTITIONS", "SHARE", "TARGET", "HINTS", "DISK", "URL");
-        for (Map<String, Object> node : nodes) {
+        for (NodeRow row : status.nodes()) {
             table.row(
-                    String.valueOf(node.get("name")),
-                    String.valueOf(node.get("state")),
-                    String.valueOf(node.get("seen")),
-                    node.get("pid") == null ? "-" : String.valueOf(node.get("pid")),
-                    String.valueOf(node.getOrDefault("owned", "-")),
-                    share(node, "actualShare"),
-                    share(node, "targetShare"),
-                    node.get("hintedBytes") == null ? "-" : node.get("hintedBytes") + " B",
-                    disk(node),
-                    String.valueOf(node.get("url")));
+                    row.node().name(),
+                    row.state(),
+                    row.seenBy(status.peers()),
+                    number(row.node().pid(), ""),
+                    row.partitions().map(String::valueOf).orElse("-"),
+                    row.member()
+                            .map(member -> Table.percent(member.actualShare))
+                            .orElse("-"),
+                    row.member()
+                            .map(member -> Table.percent(member.targetShare))
+                            .orElse("-"),
+                    number(row.hintedBytes(), " B"),
+                    row.status().map(said -> disk(said.disk)).orElse("-"),
+                    row.node().url());
         }
-        table.print(terminal().out());
-        FullReplication.Verdict copies = status.fullReplication();
-        terminal().out().println();
-        terminal()
-                .out()
-                .println(
-                        copies.answer() == FullReplication.Answer.YES
-                                ? "All replicas are in sync."
-                                : "Replicas may differ: " + copies.message() + ".");
-        status.links().forEach(link -> terminal().out().println(sentence(link)));
-        for (Map<String, Object> node : nodes) {
-            LastExit.recent(data.directory(), String.valueOf(node.get("name")))
-                    .ifPresent(exit -> terminal().out().println("\n" + exit));
-            if (node.get("inDoubt") != null) {
-                terminal().out().println();
-                terminal()
-                        .out()
-                        .println(node.get("name") + " is quarantined (in doubt) and serves no requests: "
-                                + node.get("inDoubt") + ".");
-                terminal().out().println(remedies(data.directory(), String.valueOf(node.get("name"))));
-            }
-        }
+        return table;
     }
 
     private static String remedies(ClusterDirectory directory, String node) {
@@ -131,15 +135,13 @@ public final class StatusCommand extends Subcommand {
     }
 
     /** Formats the used share of a disk, and its state where that is not "ok". */
-    private static String disk(Map<String, Object> node) {
-        if (!(node.get("diskUsedShare") instanceof Double share)) {
-            return "-";
-        }
-        String state = String.valueOf(node.get("diskState"));
-        return Table.percent(share) + (state.equals("ok") ? "" : " " + state);
+    private static String disk(StatusDocument.Disk disk) {
+        return disk.usedShare == null
+                ? "-"
+                : Table.percent(disk.usedShare) + (disk.state.equals("ok") ? "" : " " + disk.state);
     }
 
-    private static String share(Map<String, Object> node, String field) {
-        return node.get(field) instanceof Double share ? Table.percent(share) : "-";
+    private static String number(OptionalLong number, String unit) {
+        return number.isPresent() ? number.getAsLong() + unit : "-";
     }
 }
