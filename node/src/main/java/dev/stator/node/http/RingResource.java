@@ -7,6 +7,7 @@ import dev.stator.node.http.message.Json;
 import dev.stator.node.http.message.Problem;
 import dev.stator.node.http.message.Refused;
 import dev.stator.node.view.ClusterView;
+import dev.stator.node.view.Liveness;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
 import dev.stator.ring.Key;
@@ -103,8 +104,10 @@ public final class RingResource {
             entry.weight = member.weight();
             entry.address = address(member.endpoint());
             entry.state = member.state().name();
-            entry.reachable = view.isReachable(member.id());
-            entry.liveness = view.liveness(member.id()).name();
+            // The failure detector forgets a member that has left.
+            boolean isWatched = view.isAdmitted(member.id()) || member.id().equals(view.self());
+            entry.reachable = isWatched && view.isReachable(member.id());
+            entry.liveness = (isWatched ? view.liveness(member.id()) : Liveness.DEAD).name();
             entry.slow = slowMarksCount && view.isSlow(member.id());
             entry.disk = view.disk(member.id()).name().toLowerCase(Locale.ROOT);
             entry.targetShare = target.getOrDefault(member.id(), 0.0);

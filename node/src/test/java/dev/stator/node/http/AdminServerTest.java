@@ -25,6 +25,8 @@ import dev.stator.node.view.Standing;
 import dev.stator.node.wire.Transport;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
+import dev.stator.ring.Member;
+import dev.stator.ring.RingState;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -39,9 +41,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,6 +157,23 @@ class AdminServerTest {
         assertThat(json.get("transfers").isArray()).isTrue();
         assertThat(json.at("/disk/totalBytes").asLong())
                 .isGreaterThan(json.at("/disk/freeBytes").asLong());
+    }
+
+    @Test
+    void memberThatHasLeftIsNeitherReachableNorAlive() throws Exception {
+        RingState before = TestServers.ring();
+        List<Member> members = new ArrayList<>(before.members().values());
+        members.add(new Member(new DiskId(9, 9), "c", "z3", 100, Member.State.LEFT, new Endpoint("127.0.0.1", 1, 2)));
+        RingState ring = new RingState(
+                before.clusterId(), before.epoch(), before.factor(), members, before.placements(), Set.of());
+        status = status(List.of(), Optional.of(ClusterView.of(TestServers.SELF, ring)));
+
+        JsonNode json = new ObjectMapper().readTree(get("/status").body());
+
+        assertThat(json.get("members"))
+                .map(member -> member.get("name").asText() + " " + member.get("reachable") + " "
+                        + member.get("liveness").asText())
+                .containsExactlyInAnyOrder("a true ALIVE", "b true ALIVE", "c false DEAD");
     }
 
     @Test
