@@ -60,7 +60,7 @@ class InstallIT {
             follow(shell, PAGE.section("4. Write a key"));
             follow(shell, PAGE.section("5. Check the backups and the alerts"));
             run(shell, ManualPage.of("operate/MONITORING.md").section("Alerts").block("bash"));
-            upgradeToTheSameVersion(shell, release);
+            follow(shell, ManualPage.of("operate/UPGRADES.md").section("Upgrade")); // must keep the chart's values
             Files.writeString(
                     directory.resolve("cart.yaml"), creation.block("yaml").replace("replicas: 3", "replicas: 4"));
             ManualPage scaling = Manual.SCALING.section("Change the size or the weights");
@@ -80,6 +80,7 @@ class InstallIT {
     private static Shell shellWithFiles(Path directory, Machine machine, ReleaseFiles release) throws IOException {
         Path chart = release.file("stator-VERSION.tgz");
         Files.copy(chart, directory.resolve(chart.getFileName()));
+        Files.copy(chart, directory.resolve("stator-VERSION.tgz")); // so the upgrade is to the same version
         Shell shell = RealHelm.shell(machine, directory);
         shell.set("REGISTRY", REGISTRY);
         run(shell, "kubectl config set-context --current --namespace=shop");
@@ -98,16 +99,6 @@ class InstallIT {
                 """.formatted(REGISTRY);
         String push = PAGE.section("1. Push the images").block("bash").replaceFirst("=\\S+", "=" + REGISTRY);
         machine.run(List.of("sh", "-ec", registry + push)).orFail();
-    }
-
-    /** The chart keeps its values, without which the cluster would lose the alerts and the images. */
-    private static void upgradeToTheSameVersion(Shell shell, ReleaseFiles release) {
-        ManualPage upgrade = ManualPage.of("operate/UPGRADES.md").section("Upgrade");
-        String chart = release.file("stator-VERSION.tgz").getFileName().toString();
-        String printed = run(shell, upgrade.block("bash").replace("stator-VERSION.tgz", chart));
-
-        assertThat(printed.lines())
-                .containsSubsequence(upgrade.block("text").lines().toList());
     }
 
     /** Runs the commands of a step, which must print the lines that it shows. */
