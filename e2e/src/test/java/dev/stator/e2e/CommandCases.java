@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.stator.client.ReadResult;
 import dev.stator.client.StatorClient;
 import dev.stator.ring.Key;
+import dev.stator.testkit.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -162,6 +164,36 @@ abstract class CommandCases {
             assertThat(foreground.exit()).as(foreground.err()).isZero();
             assertThat(again.orFail().out()).contains("The store 'single' serves:");
             assertThat(down.exit()).isZero();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void onlyReplicaIsWipedOnlyByForce() {
+        String only = "cart-std-0";
+        try (Cluster single = Cluster.up(Shell.in(directory), directory, """
+                apiVersion: stator.dev/v1alpha1
+                kind: KeyValueStore
+                metadata: {name: cart}
+                spec:
+                  replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
+                  partitions: 16
+                  nodePools: [{name: std, replicas: 1}]
+                """)) {
+            single.inProcess("put", "key", "milk", "--timeout", "10s").orFail();
+            single.stop(0);
+
+            Shell.Result refused = single.inProcess("start", only, "--wipe");
+            single.start(0);
+            Shell.Result kept = single.inProcess("get", "key", "--timeout", "10s");
+            single.stop(0);
+            single.inProcess("start", only, "--wipe", "--force").orFail();
+
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err()).contains("has the only replica of its data", "--wipe --force");
+            assertThat(kept.out()).isEqualTo("milk");
+            Eventually.await("the new, empty partitions")
+                    .until(() -> single.inProcess("get", "key").exit() == 4);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.stator.cli.data.Clients;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.local.LocalCommands;
 import dev.stator.cli.text.PrintableText;
 import dev.stator.client.Address;
 import dev.stator.client.ClientConfig;
@@ -123,8 +124,7 @@ public final class StoreOption {
                 }
             }
             if (addresses.isEmpty()) {
-                throw new Failure("no node of '" + cluster.name() + "' runs; start it with "
-                        + directory().command("up"));
+                throw LocalCommands.noNodeRuns(directory(), cluster);
             }
             if (ca != null) {
                 warn("--ca is ignored without --endpoint: this is the local cluster in "

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterChange {
     private static final long STEP_MILLIS = 200;
-    private static final long WHOLE_MILLIS_MAX = 60_000;
     private static final long REST_MILLIS_MIN = 2_000;
     private static final long REST_MILLIS_MAX = 60_000;
 
@@ -206,32 +205,43 @@ final class ClusterChange {
     }
 
     /**
-     * Waits until no node is being replaced: two empty disks at once could be all disks that had a write.
-     *
-     * @param next the node to wipe then
-     */
-    void awaitWhole(String next) throws Failure, InterruptedException {
-        long deadline = System.nanoTime() + WHOLE_MILLIS_MAX * 1_000_000;
-        for (String node : nodes.names()) {
-            while (Files.exists(directory.wipedData(node))) {
-                if (System.nanoTime() > deadline) {
-                    throw new Failure(
-                            node + " was wiped and is still being filled, and " + next + " may have what it lacks: "
-                                    + directory.command("start " + next) + " without --wipe, and wipe it when "
-                                    + directory.command("status") + " says that all replicas are in sync");
-                }
-                Thread.sleep(STEP_MILLIS);
-            }
-        }
-    }
-
-    /**
-     * Moves the data of a stopped node aside, so that the node starts with an empty disk. The old data is deleted once
-     * the ring is at rest again.
+     * Starts a stopped node with an empty disk. Its old data is moved aside, and deleted once the ring is at rest
+     * again. This never waits, so a command that is interrupted leaves no wipe behind that happens later.
      *
      * @param isForced whether data that no other node has is given up
      */
     synchronized void wipe(String node, boolean isForced) throws Failure {
+        boolean wasStopped = nodes.supervisor().startAfter(node, () -> {
+            if (isForced) {
+                driver.givenUp().add(node);
+            } else {
+                requireOtherReplicas(node);
+            }
+            moveAside(node);
+        });
+        if (!wasStopped) {
+            throw new Failure(node + " is running; stop it first, and start it with --wipe");
+        }
+        begin(node + " is replaced");
+    }
+
+    /** Two empty disks at once could be all disks that had a write. */
+    private void requireOtherReplicas(String node) throws Failure {
+        if (ring.read().filter(known -> known.factor() == 1).isPresent()) {
+            throw new Failure(node + " has the only replica of its data, since the replication factor is 1. To give"
+                    + " that data up, run " + directory.command("start " + node + " --wipe --force"));
+        }
+        Optional<String> filling =
+                nodes.names().stream().filter(directory::isRefilling).findFirst();
+        if (filling.isPresent()) {
+            throw new Failure(filling.get() + " was wiped and is still being filled, so a second wipe could lose data: "
+                    + directory.command("start " + node) + " without --wipe, and wipe it when "
+                    + directory.command("status") + " says that all replicas are in sync. If they cannot get there,"
+                    + " add --force to give the data up");
+        }
+    }
+
+    private void moveAside(String node) throws Failure {
         Path data = directory.nodeData(node);
         try {
             if (Files.isDirectory(data)) {
@@ -241,10 +251,6 @@ final class ClusterChange {
         } catch (IOException e) {
             throw Failure.of("cannot move aside " + data, e);
         }
-        if (isForced) {
-            driver.givenUp().add(node);
-        }
-        begin(node + " is replaced");
     }
 
     /** Resets the progress, so that no command takes the end of the last change for the end of this one. */

@@ -157,6 +157,11 @@ public record ClusterDirectory(Path root) {
         return node(name).resolve("data.wiped");
     }
 
+    /** Returns whether a node was wiped, and the ring has not been at rest with its new disk since. */
+    boolean isRefilling(String name) {
+        return Files.exists(wipedData(name));
+    }
+
     Path nodeLog(String name) {
         return logs().resolve(name + ".log");
     }

@@ -5,6 +5,7 @@ import dev.stator.operator.admin.RingPublisher;
 import dev.stator.operator.api.KeyValueStore;
 import dev.stator.ring.Member;
 import dev.stator.ring.RingState;
+import dev.stator.ring.text.CountText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -183,7 +184,8 @@ public final class LocalCluster {
     }
 
     private void serve() throws Failure, InterruptedException {
-        progress.accept("starting " + nodes.names().size() + " nodes: " + String.join(", ", nodes.names()));
+        progress.accept(
+                "starting " + CountText.of(nodes.names().size(), "node") + ": " + String.join(", ", nodes.names()));
         nodes.startAll();
         nodes.awaitEach("answer", node -> NodeAdmin.status(
                         nodes.identity().portsOf(node).adminUrl())
@@ -238,12 +240,7 @@ public final class LocalCluster {
                 yield wasStopped ? node + " serves" : node + " runs already";
             }
             case "wipe" -> {
-                if (nodes.supervisor().isRunning(node)) {
-                    throw new Failure(node + " is running; stop it first, and start it with --wipe");
-                }
-                change.awaitWhole(node);
                 change.wipe(node, request.isForced());
-                nodes.supervisor().start(node);
                 nodes.awaitReady(node);
                 yield node + " serves with an empty disk; its data is copied from the other nodes";
             }

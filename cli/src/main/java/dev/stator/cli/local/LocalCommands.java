@@ -3,13 +3,18 @@ package dev.stator.cli.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Sends commands to the supervisor of a local cluster. Each method returns a line for the user. */
 public final class LocalCommands {
     /** A node that finds this file in its data directory accepts that its disk went back in time. */
     private static final String ACCEPT_ROLLBACK = "accept-rollback";
+
+    private static final Duration REFILL_MAX = Duration.ofMinutes(1);
+    private static final long POLL_MILLIS = 200;
 
     private LocalCommands() {}
 
@@ -58,12 +63,33 @@ public final class LocalCommands {
     }
 
     /**
-     * Starts a stopped node with an empty disk, which the other nodes fill.
+     * Starts a stopped node with an empty disk, which the other nodes fill. The supervisor refuses that while another
+     * node is being filled, so the command first waits a minute for that to end.
      *
      * @param isForced whether data that no other node has is given up
      */
-    public static String startWiped(ClusterDirectory directory, String node, boolean isForced) throws Failure {
+    public static String startWiped(
+            ClusterDirectory directory, String node, boolean isForced, Consumer<String> progress)
+            throws Failure, InterruptedException {
+        long deadline = System.nanoTime() + REFILL_MAX.toNanos();
+        for (ClusterFile.Node other : ClusterFile.read(directory).nodes()) {
+            if (!isForced && other.pid().isPresent() && directory.isRefilling(other.name())) {
+                progress.accept("waiting until " + other.name() + " is filled");
+                while (directory.isRefilling(other.name()) && System.nanoTime() - deadline < 0) {
+                    Thread.sleep(POLL_MILLIS);
+                }
+            }
+        }
         return asked(directory, new Control.Request("wipe", node, isForced));
+    }
+
+    /** Returns the error of a command that needs a node, where all nodes are stopped. */
+    public static Failure noNodeRuns(ClusterDirectory directory, ClusterFile cluster) throws Failure {
+        String remedy = isRunning(directory)
+                ? "start a node with "
+                        + directory.command("start " + cluster.nodes().get(0).name())
+                : "start it with " + directory.command("up");
+        return new Failure("no node of '" + cluster.name() + "' runs; " + remedy);
     }
 
     /**

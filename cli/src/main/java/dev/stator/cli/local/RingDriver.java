@@ -20,6 +20,7 @@ import dev.stator.ring.change.Target;
 import dev.stator.ring.change.TransferRate;
 import dev.stator.ring.plan.PlacementPlanner;
 import dev.stator.ring.status.StatusDocument;
+import dev.stator.ring.text.CountText;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ final class RingDriver {
         file.write(ring);
         publish(ring, identity, observed);
         return ChangeState.changing(
-                progress, "the first ring: " + partitions + " partitions, " + factor + " owners each");
+                progress, "the first ring: " + partitions + " partitions, " + CountText.of(factor, "owner") + " each");
     }
 
     private Map<String, Observation> observe(Identity identity, Collection<String> nodes) {

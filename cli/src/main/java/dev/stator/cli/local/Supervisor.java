@@ -100,6 +100,15 @@ final class Supervisor {
         return true;
     }
 
+    /** Starts a stopped node after a step during which nothing else can start it; false if it runs already. */
+    synchronized boolean startAfter(String name, Step step) throws Failure {
+        if (isRunning(name)) {
+            return false;
+        }
+        step.run();
+        return start(name);
+    }
+
     /** Stops a node, and returns when the end of its process is reported; false if it was stopped already. */
     boolean stop(String name, boolean isKill) throws Failure {
         CompletableFuture<?> ended;
@@ -197,6 +206,10 @@ final class Supervisor {
             throw new Failure("there is no node '" + name + "'; there are " + String.join(", ", nodes.keySet()));
         }
         return node;
+    }
+
+    interface Step {
+        void run() throws Failure;
     }
 
     /** Starts the process of a node. The directory and configuration of the node are ready. */

@@ -53,6 +53,18 @@ class SupervisorTest {
     }
 
     @Test
+    void stepBeforeAStartRunsOnlyWhileTheNodeIsStopped() throws Exception {
+        List<Boolean> wasRunning = new CopyOnWriteArrayList<>();
+
+        assertThat(supervisor.startAfter("a", () -> wasRunning.add(supervisor.isRunning("a"))))
+                .isTrue();
+        assertThat(supervisor.startAfter("a", () -> wasRunning.add(supervisor.isRunning("a"))))
+                .isFalse();
+
+        assertThat(wasRunning).containsExactly(false);
+    }
+
+    @Test
     void nodeThatEndsByItselfIsStartedAgain() throws Exception {
         supervisor.start("a");
         ProcessHandle first = livingAs("a");

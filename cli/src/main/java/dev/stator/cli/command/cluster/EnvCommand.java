@@ -5,6 +5,7 @@ import dev.stator.cli.command.Subcommand;
 import dev.stator.cli.local.ClusterDirectory;
 import dev.stator.cli.local.ClusterFile;
 import dev.stator.cli.local.Failure;
+import dev.stator.cli.local.LocalCommands;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +36,7 @@ public final class EnvCommand extends Subcommand {
                 .map(ClusterFile.Node::url)
                 .toList();
         if (urls.isEmpty()) {
-            throw new Failure("no node of '" + cluster.name() + "' runs; start it with " + directory.command("up"));
+            throw LocalCommands.noNodeRuns(directory, cluster);
         }
         export("STORE_URL", urls.get(0));
         export("STORE_CA", cluster.ca().toAbsolutePath().toString());

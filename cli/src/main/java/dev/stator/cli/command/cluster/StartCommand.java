@@ -40,7 +40,10 @@ public final class StartCommand extends Subcommand {
             throw new UsageException("--force needs --wipe");
         }
         if (isWipe) {
-            terminal().out().println(LocalCommands.startWiped(data.directory(), node, isForced));
+            terminal()
+                    .out()
+                    .println(LocalCommands.startWiped(
+                            data.directory(), node, isForced, terminal().err()::println));
             return 0;
         }
         if (isRollbackAccepted) {
