@@ -19,7 +19,7 @@ final class NodeJvm {
     /** Added for each MiB by which maxValueBytes exceeds 1 MiB. */
     private static final int DIRECT_PER_MEBIBYTE = 17;
 
-    private static final int FEW_NODES_MAX = 32;
+    private static final int FEW_NODES_MAX = 16;
 
     /** Overrides other options where many nodes share the memory and the processors. */
     private static final List<String> AMONG_MANY =

@@ -20,17 +20,17 @@ class NodeJvmTest {
 
     @Test
     void collectorDependsOnTheNumberOfNodes() {
-        assertThat(command(32))
+        assertThat(command(16))
                 .containsAll(NodeCollector.LOCAL.options(List.of()))
                 .doesNotContain("-XX:TieredStopAtLevel=1");
-        assertThat(command(33))
+        assertThat(command(17))
                 .containsAll(NodeCollector.LOCAL_AMONG_MANY.options(List.of()))
                 .containsSubsequence("-Xms80m", "-Xms40m");
     }
 
     @Test
     void optionsOfTheUserComeLastAndReplaceTheCollector() {
-        assertThat(command(33, "-XX:+UseZGC"))
+        assertThat(command(17, "-XX:+UseZGC"))
                 .doesNotContainAnyElementsOf(NodeCollector.LOCAL_AMONG_MANY.options(List.of()))
                 .endsWith("-XX:+UseZGC", "dev.stator.node.NodeMain", "node.properties");
     }
