@@ -171,15 +171,7 @@ abstract class CommandCases {
     @Tag("ci")
     void onlyReplicaIsWipedOnlyByForce() {
         String only = "cart-std-0";
-        try (Cluster single = Cluster.up(Shell.in(directory), directory, """
-                apiVersion: stator.dev/v1alpha1
-                kind: KeyValueStore
-                metadata: {name: cart}
-                spec:
-                  replication: {factor: 1, readQuorum: 1, writeQuorum: 1}
-                  partitions: 16
-                  nodePools: [{name: std, replicas: 1}]
-                """)) {
+        try (Cluster single = Cluster.up(Shell.in(directory), directory, Cluster.ONE)) {
             single.inProcess("put", "key", "milk", "--timeout", "10s").orFail();
             single.stop(0);
 
