@@ -2,8 +2,13 @@ package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.stator.node.port.Change;
+import dev.stator.node.port.Table;
 import dev.stator.node.rocks.database.RocksOptions;
+import dev.stator.ring.Key;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.rocksdb.RocksDBException;
 
@@ -27,14 +32,16 @@ class StaggerTest extends OpenEngine {
         assertThat(writesUntilFull()).isGreaterThan(ofOne * 103 / 100);
     }
 
+    /** Each commit group adds its number to the memtable, so the groups must not depend on the timing of threads. */
     private int writesUntilFull() throws RocksDBException {
         engine.database().flush();
         int writes = 0;
         while (engine.database().number("num-immutable-mem-table") == 0) {
+            List<Change> group = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
-                shard.write("k" + writes++, TestRecords.record(new byte[1_000]));
+                group.add(new Change.Put(Table.RECORDS, Key.of("k" + writes++), TestRecords.record(new byte[1_000])));
             }
-            shard.sync().awaitSettled();
+            shard.write(group).awaitSettled();
         }
         return writes;
     }

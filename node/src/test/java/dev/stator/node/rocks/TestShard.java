@@ -36,9 +36,13 @@ final class TestShard implements AutoCloseable {
     }
 
     Write write(String key, StoredRecord record) {
+        return write(List.of(new Change.Put(Table.RECORDS, Key.of(key), record)));
+    }
+
+    Write write(List<Change> changes) {
         Write write = new Write();
         onLoop(() -> {
-            storage.write(List.of(new Change.Put(Table.RECORDS, Key.of(key), record)), write);
+            storage.write(changes, write);
             return true;
         });
         return write;
