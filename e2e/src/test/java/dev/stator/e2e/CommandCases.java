@@ -190,6 +190,29 @@ abstract class CommandCases {
     }
 
     @Test
+    @Tag("ci")
+    void secondNodeIsNotWipedBeforeTheFirstIsFilled() {
+        String manifest = Cluster.ofNodes(2).replace("factor: 3", "factor: 2");
+        try (Cluster pair = Cluster.up(Shell.in(directory), directory, manifest)) {
+            pair.inProcess("put", "key", "milk", "--timeout", "10s").orFail();
+            pair.awaitFullReplication();
+            pair.stop(0);
+            pair.stop(1);
+            pair.inProcess("start", "cart-std-0", "--wipe").orFail();
+            pair.stop(0);
+
+            Shell.Result refused = pair.inProcess("start", "cart-std-1", "--wipe");
+            pair.start(1);
+            pair.start(0);
+
+            assertThat(refused.exit()).isEqualTo(1);
+            assertThat(refused.err()).contains("cart-std-0 was wiped and is still being filled", "--force");
+            Eventually.await("the value of the node that was not wiped")
+                    .until(() -> pair.inProcess("get", "key").out().equals("milk"));
+        }
+    }
+
+    @Test
     void runningNodeIsNotWipedAndAnEqualManifestChangesNothing() throws IOException {
         String store = cluster.statusOf(0).path("storeId").asText();
 
