@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
             "'CPU us' is the processor time of all nodes per request, and 'Ratio' divides it by the first system's.",
             "'Background us' is what flushes and compactions took in a turn, or after it until the nodes were quiet.",
             "'Disk' is the peak size of a node's files, divided by that of its keys and values.",
-            "'Written kB' is what all nodes write to their disks for a request. It and 'CPU us' spread the flushes",
+            "'Written kB' is what the machine writes to its disks for a request. It and 'CPU us' spread the flushes",
             "and compactions of all turns evenly over their writes, so it does not matter in which turn they ran.",
             "'Stolen' and 'Others' are the cores that the host and other processes take during a turn.",
             "",

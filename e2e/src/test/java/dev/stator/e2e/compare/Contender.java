@@ -7,7 +7,6 @@ import dev.stator.e2e.large.JobFailure;
 import dev.stator.e2e.large.MemoryLimit;
 import dev.stator.e2e.large.Pace;
 import dev.stator.e2e.large.Proc;
-import dev.stator.e2e.large.ProcessUsage;
 import dev.stator.e2e.large.Progress;
 import dev.stator.e2e.large.RunningCommands;
 import dev.stator.e2e.large.Waiting;
@@ -140,12 +139,12 @@ final class Contender {
             throws IOException, InterruptedException {
         BackgroundThreads threads = new BackgroundThreads(pids);
         try (Probes probes = new Probes(directory, servers.dataDirectories(), threads)) {
-            long writtenBefore = writtenBytes();
+            long writtenBefore = Proc.machineWrittenBytes();
             Turn sent = send(workload, pace, length, requestsMin);
             Interval time = Interval.last((long) (1e6 * sent.answers().seconds()));
             double deferredSeconds = awaitQuiet();
-            Turn.Disk disk =
-                    new Turn.Disk(probes.diskBytesMax() / (double) data.liveBytes(), writtenBytes() - writtenBefore);
+            Turn.Disk disk = new Turn.Disk(
+                    probes.diskBytesMax() / (double) data.liveBytes(), Proc.machineWrittenBytes() - writtenBefore);
             Tail tail = new Tail(time, sent.answers().slowest(), events(probes));
             Background background =
                     threads.take((1 - workload.readShare()) * sent.answers().served());
@@ -158,13 +157,6 @@ final class Contender {
     /** Returns the flushes and compactions of all turns so far whose writes are of the kind of this workload's. */
     Background backgroundOfAllLike(Workload workload) {
         return backgrounds.getOrDefault(workload.write(), Background.NONE);
-    }
-
-    private long writtenBytes() {
-        return pids.stream()
-                .flatMap(pid -> Proc.usage(pid).stream())
-                .mapToLong(ProcessUsage::writtenBytes)
-                .sum();
     }
 
     private List<Event> events(Probes probes) throws IOException {

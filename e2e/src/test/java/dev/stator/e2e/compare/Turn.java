@@ -24,7 +24,7 @@ record Turn(
         Optional<Tail> tail) {
     /**
      * @param peak the largest size of a node's files, divided by that of its keys and values
-     * @param writtenBytes what all nodes have written to their disks
+     * @param writtenBytes what the whole machine has written to its disks
      */
     record Disk(double peak, long writtenBytes) {
         static final Disk UNKNOWN = new Disk(0, 0);

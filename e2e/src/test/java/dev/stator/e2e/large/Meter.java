@@ -13,6 +13,7 @@ import java.util.function.ToLongFunction;
 final class Meter {
     private final List<MeasuredStore> stores;
     private final long begun = System.nanoTime();
+    private final long writtenBefore = Proc.machineWrittenBytes();
     private final Map<Long, ProcessUsage> first;
     private final Map<Long, ProcessUsage> last = new HashMap<>();
 
@@ -37,14 +38,12 @@ final class Meter {
         sample();
         double cpuSeconds = 0;
         long readBytes = 0;
-        long writtenBytes = 0;
         for (Map.Entry<Long, ProcessUsage> node : last.entrySet()) {
             ProcessUsage before = first.getOrDefault(node.getKey(), ProcessUsage.NONE);
             cpuSeconds += node.getValue().cpuSeconds() - before.cpuSeconds();
             readBytes += node.getValue().readBytes() - before.readBytes();
-            writtenBytes += node.getValue().writtenBytes() - before.writtenBytes();
         }
-        return new Cost(seconds(), cpuSeconds, readBytes, writtenBytes);
+        return new Cost(seconds(), cpuSeconds, readBytes, Proc.machineWrittenBytes() - writtenBefore);
     }
 
     double seconds() {

@@ -38,6 +38,15 @@ public final class Proc {
                 (ticks[0] + ticks[1] + ticks[2] + ticks[5] + ticks[6]) / TICKS_PER_SECOND, ticks[7] / TICKS_PER_SECOND);
     }
 
+    /**
+     * Returns what the machine has written to its disks since its start. The {@code write_bytes} of a process counts a
+     * whole folio of the page cache whenever a part of it becomes dirty. For a recycled log file, that can be 80 times
+     * what reaches the disk.
+     */
+    public static long machineWrittenBytes() throws IOException {
+        return 1024 * field(Files.readString(ROOT.resolve("vmstat")), "pgpgout ");
+    }
+
     /** Returns empty if the process has ended. */
     public static Optional<ProcessUsage> usage(long pid) {
         return usage(file(pid, ""));
@@ -62,10 +71,10 @@ public final class Proc {
     static ProcessUsage usage(String stat, String io, String status) {
         return new ProcessUsage(
                 cpuSeconds(stat, USER_TICKS),
-                field(io, "rchar"),
-                field(io, "write_bytes"),
-                1024 * field(status, "VmRSS"),
-                1024 * field(status, "VmHWM"));
+                field(io, "rchar:"),
+                field(io, "write_bytes:"),
+                1024 * field(status, "VmRSS:"),
+                1024 * field(status, "VmHWM:"));
     }
 
     /** Returns the processor time of this process's children that have ended. */
@@ -169,9 +178,9 @@ public final class Proc {
         return (Long.parseLong(fields[userField]) + Long.parseLong(fields[userField + 1])) / TICKS_PER_SECOND;
     }
 
-    private static long field(String text, String name) {
+    private static long field(String text, String label) {
         return text.lines()
-                .filter(line -> line.startsWith(name + ":"))
+                .filter(line -> line.startsWith(label))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .sum();
     }
