@@ -40,7 +40,7 @@ export const pages = Router()
     await sleep(3);
     session.second = value;
   }))
-  .get('/stream', async (request, response) => {
+  .post('/stream', async (request, response) => {
     request.session.mark = request.query.value;
     response.write('a');
     await sleep(1);

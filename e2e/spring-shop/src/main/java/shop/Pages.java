@@ -94,7 +94,7 @@ public class Pages {
         };
     }
 
-    @GetMapping("/stream")
+    @PostMapping("/stream")
     StreamingResponseBody stream(HttpSession session, String value) {
         session.setAttribute("mark", value);
         return body -> {

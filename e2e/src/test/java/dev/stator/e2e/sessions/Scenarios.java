@@ -110,13 +110,16 @@ final class Scenarios {
         }
     }
 
-    /** Skips a visit that fails, since Spring Security may write its headers on two threads at once. */
+    /**
+     * Skips a visit that fails, since Spring Security may write its headers on two threads at once. Tomcat may then
+     * close the connection without an answer. The visit is a POST, since the JDK's client would silently repeat a GET.
+     */
     private void streamedFirstVisit() throws InterruptedException {
         for (int round = 0, failures = 0; round < rounds; round++) {
             Browser user = new Browser();
             String mark = unique();
 
-            Answer page = user.get(one, "/open/stream?value=" + mark);
+            Answer page = user.post(one, "/open/stream?value=" + mark);
 
             if (page.isFailure() && ++failures < rounds / 2) {
                 continue;
