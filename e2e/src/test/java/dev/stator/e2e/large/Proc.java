@@ -8,12 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads what Linux tells about processes and the machine in {@code /proc}. */
 public final class Proc {
     private static final Path ROOT = Path.of("/proc");
     private static final double TICKS_PER_SECOND = 100;
+    private static final Pattern ADDRESS_RANGE = Pattern.compile("\\p{XDigit}+-(\\p{XDigit}+) ");
+    private static final long HEAP_END = 4L << 30;
 
     // These count the fields of a process's stat from its state on. The system time follows each user time.
     private static final int USER_TICKS = 11;
@@ -75,6 +79,30 @@ public final class Proc {
                 field(io, "write_bytes:"),
                 1024 * field(status, "VmRSS:"),
                 1024 * field(status, "VmHWM:"));
+    }
+
+    /**
+     * Returns the resident memory of a JVM without that of its heap, or 0 if it has ended. HotSpot lets a heap of up to
+     * 2 GiB end at the address 4 GiB. A larger one lies elsewhere, and is not left out.
+     */
+    public static long residentBytesOutsideOfHeap(long pid, long heapBytesMax) {
+        return residentBytesOutsideOfHeap(textOf(file(pid, "smaps")), heapBytesMax);
+    }
+
+    /** Each mapping has a line with its range of addresses, and then one for each of its figures. */
+    static long residentBytesOutsideOfHeap(String smaps, long heapBytesMax) {
+        long bytes = 0;
+        boolean isHeap = false;
+        for (String line : smaps.lines().toList()) {
+            Matcher range = ADDRESS_RANGE.matcher(line);
+            if (range.lookingAt()) {
+                long end = Long.parseUnsignedLong(range.group(1), 16);
+                isHeap = end > HEAP_END - heapBytesMax && end <= HEAP_END;
+            } else if (!isHeap && line.startsWith("Rss:")) {
+                bytes += 1024 * field(line, "Rss:");
+            }
+        }
+        return bytes;
     }
 
     /** Returns the processor time of this process's children that have ended. */

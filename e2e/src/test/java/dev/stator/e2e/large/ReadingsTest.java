@@ -41,4 +41,23 @@ class ReadingsTest {
 
         assertThat(usage).isEqualTo(new ProcessUsage(2.0, 11, 13, 2048, 3072));
     }
+
+    @Test
+    void memoryOutsideOfTheHeapHasTheMappingsBelowAndAboveIt() {
+        String smaps = """
+                7c000000-7d000000 rw-p 00000000 00:00 0
+                Rss:                   1 kB
+                f0000000-f5000000 rw-p 00000000 00:00 0
+                Rss:                  20 kB
+                ffc00000-100000000 rw-p 00000000 00:00 0
+                Rss:                 300 kB
+                7f2c00000000-7f2c04000000 rw-p 00000000 00:00 0
+                Size:              65536 kB
+                Rss:                4000 kB
+                ffffffffff600000-ffffffffff601000 --xp 00000000 00:00 0 [vsyscall]
+                Rss:                   0 kB
+                """;
+
+        assertThat(Proc.residentBytesOutsideOfHeap(smaps, 256 << 20)).isEqualTo(4001 * 1024);
+    }
 }

@@ -115,7 +115,7 @@ class DecisionsTest {
 
     private static List<Sample> descriptors(IntUnaryOperator count) {
         return IntStream.range(0, 90)
-                .mapToObj(index -> new Sample(index, 1, 1, 1, 1, 0, 1, 1, count.applyAsInt(index), 1, 5))
+                .mapToObj(index -> new Sample(index, 1, 1, 1, 1, 0, 1, 1, 1, count.applyAsInt(index), 1, 5))
                 .toList();
     }
 
@@ -123,7 +123,7 @@ class DecisionsTest {
     private static List<Sample> contexts(IntUnaryOperator processes) {
         return IntStream.range(0, 90)
                 .mapToObj(index ->
-                        new Sample(index, 1, 1, 1, 1, 0, 1, 1, 1, 100 + 5 * index, processes.applyAsInt(index)))
+                        new Sample(index, 1, 1, 1, 1, 0, 1, 1, 1, 1, 100 + 5 * index, processes.applyAsInt(index)))
                 .toList();
     }
 }

@@ -7,6 +7,13 @@ import java.util.function.ToDoubleFunction;
 /** What must not grow without a limit. Pure. */
 enum Resource {
     MEMORY("resident memory of the largest node, in MiB", sample -> sample.residentBytes() / 1_048_576.0, 0),
+
+    /** G1 enlarges the heap when it sees fit, which would hide a leak of RocksDB or Netty in {@link #MEMORY}. */
+    NATIVE_MEMORY(
+            "resident memory outside of the heap, of the node with most, in MiB",
+            sample -> sample.nativeBytes() / 1_048_576.0,
+            0),
+
     DISK("disk use of the main store, in GB", sample -> sample.diskBytes() / 1e9, 0),
     DESCRIPTORS("open descriptors of the node with most", Sample::descriptors, 0),
 

@@ -7,6 +7,7 @@ import java.util.Locale;
  *
  * @param seconds from the start of the run to the end of the interval
  * @param residentBytes of the node of either store that has most; the same holds for descriptors
+ * @param nativeBytes the resident memory outside of the Java heap, of the node that has most
  * @param diskBytes of all nodes of the main store
  * @param contextChars the longest context that a get has returned
  * @param processes how many processes the nodes of the main store have had so far
@@ -19,17 +20,18 @@ record Sample(
         double maxMillis,
         int failures,
         long residentBytes,
+        long nativeBytes,
         long diskBytes,
         int descriptors,
         int contextChars,
         int processes) {
     static final String CSV_HEADER = "seconds,requests,median_ms,p99_ms,max_ms,failures,"
-            + "resident_bytes,disk_bytes,descriptors,context_chars,processes";
+            + "resident_bytes,native_bytes,disk_bytes,descriptors,context_chars,processes";
 
     String csv() {
         return String.format(
                 Locale.ROOT,
-                "%.0f,%d,%.2f,%.2f,%.2f,%d,%d,%d,%d,%d,%d",
+                "%.0f,%d,%.2f,%.2f,%.2f,%d,%d,%d,%d,%d,%d,%d",
                 seconds,
                 requests,
                 medianMillis,
@@ -37,6 +39,7 @@ record Sample(
                 maxMillis,
                 failures,
                 residentBytes,
+                nativeBytes,
                 diskBytes,
                 descriptors,
                 contextChars,

@@ -53,6 +53,11 @@ record Settings(
         return new DataSet((long) (gigabytes * 1e9 / VALUE_BYTES), VALUE_BYTES, PARTITIONS);
     }
 
+    /** The heap has the share of the limit that it has in a pod. */
+    long heapBytesMax() {
+        return memoryBytes * 40 / 100;
+    }
+
     /** The only node of the second store holds all values, and fills about half of this. */
     long diskCapacityBytes() {
         return (long) (3 * gigabytes * 1e9) + 2 * GIB;

@@ -88,7 +88,7 @@ final class SoakRun extends WorkDirectory {
         }
         Future<?> limiting = limitNodes();
         stores.startReleased();
-        Timeline timeline = new Timeline(stores, traffic, results, title());
+        Timeline timeline = new Timeline(stores, traffic, settings.heapBytesMax(), results, title());
         Future<?> sampling =
                 repeat(Math.max(SAMPLE_MILLIS_MIN, settings.length().toMillis() / SAMPLES_MAX), timeline::sample);
         timeline.mark("load", this::load);

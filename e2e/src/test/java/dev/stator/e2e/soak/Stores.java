@@ -52,12 +52,11 @@ final class Stores {
      * priority than the clients, since both use one share of CPU, and requests would time out before they are sent.
      */
     private List<String> withEnvironment(String launcher) {
-        long memory = settings.memoryBytes();
         return List.of(
                 "nice",
                 "env",
-                "STATOR_NODE_JAVA_OPTS=-Xmx" + (memory * 40 / 100 >> 20) + "m -XX:MaxDirectMemorySize="
-                        + (memory * 24 / 100 >> 20) + "m @" + javaOptions,
+                "STATOR_NODE_JAVA_OPTS=-Xmx" + (settings.heapBytesMax() >> 20) + "m -XX:MaxDirectMemorySize="
+                        + (settings.memoryBytes() * 24 / 100 >> 20) + "m @" + javaOptions,
                 "STATOR_DISK_CAPACITY_BYTES=" + settings.diskCapacityBytes(),
                 "STATOR_TOMBSTONE_MILLIS=" + settings.tombstoneMillis(),
                 "STATOR_SWEEP_MILLIS=" + settings.sweepMillis(),

@@ -33,6 +33,7 @@ final class Timeline {
 
     private final Stores stores;
     private final Traffic traffic;
+    private final long heapBytesMax;
     private final Path directory;
     private final String title;
     private final long startNanos = System.nanoTime();
@@ -40,9 +41,10 @@ final class Timeline {
     private final Set<Long> pids = new HashSet<>();
     private final List<Span> spans = new CopyOnWriteArrayList<>();
 
-    Timeline(Stores stores, Traffic traffic, Path directory, String title) throws IOException {
+    Timeline(Stores stores, Traffic traffic, long heapBytesMax, Path directory, String title) throws IOException {
         this.stores = stores;
         this.traffic = traffic;
+        this.heapBytesMax = heapBytesMax;
         this.directory = directory;
         this.title = title;
         Files.writeString(directory.resolve("samples.csv"), Sample.CSV_HEADER + "\n");
@@ -62,12 +64,14 @@ final class Timeline {
     /** Reads only {@code /proc} and directories, so a paused node does not delay it. */
     synchronized void sample() throws IOException {
         long resident = 0;
+        long outsideOfHeap = 0;
         int descriptors = 0;
         for (LocalStore store : List.of(stores.main(), stores.linked())) {
             for (Node node : store.nodes()) {
                 resident = Math.max(
                         resident,
                         Proc.usage(node.pid()).map(ProcessUsage::residentBytes).orElse(0L));
+                outsideOfHeap = Math.max(outsideOfHeap, Proc.residentBytesOutsideOfHeap(node.pid(), heapBytesMax));
                 descriptors = Math.max(descriptors, Proc.descriptors(node.pid()).size());
             }
         }
@@ -84,6 +88,7 @@ final class Timeline {
                 interval.micros().getMaxValue() / 1e3,
                 interval.failures(),
                 resident,
+                outsideOfHeap,
                 disk,
                 descriptors,
                 interval.contextCharsMax(),
