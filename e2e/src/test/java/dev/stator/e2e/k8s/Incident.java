@@ -74,6 +74,16 @@ final class Incident {
         return check;
     }
 
+    /**
+     * Repeats the check of the last alert until it shows a warning. A node looks for symptoms every ten seconds, which
+     * the drill does not divide, so an alert of a few minutes can come before the warning.
+     */
+    void awaitInCheck(String warning) {
+        Eventually.byKubectl(warning).atMost(UNDIVIDED).untilAsserted(() -> assertThat(
+                        runbook.run(kubectl, 0, Map.of()))
+                .contains(warning));
+    }
+
     /** Runs the scripts that follow the check of the last alert. */
     void fix(Map<String, String> values) {
         assertThat(runbook.scripts()).hasSizeGreaterThan(1);
@@ -97,18 +107,25 @@ final class Incident {
      * @param tolerated alerts that may come with this incident
      */
     void awaitEnd(String... tolerated) {
-        try {
-            Eventually.inKubernetes("the end of all alerts")
-                    .atMost(Duration.ofSeconds(Eventually.GUARD_SECONDS))
-                    .until(prometheus::alerts, List::isEmpty);
-        } catch (ConditionTimeoutException e) {
-            throw new AssertionError("alerts do not resolve\n" + seen(), e);
-        }
+        awaitEndOf(".*");
         expected.addAll(List.of(tolerated));
         long seconds = Duration.between(began, Instant.now()).toSeconds() + 1;
         assertThat(prometheus.query("last_over_time(ALERTS{alertstate='firing'}[" + seconds + "s])"))
                 .allMatch(alert ->
                         expected.stream().anyMatch(alert.at("/metric/alertname").asText()::matches));
+    }
+
+    /** Waits until no alert is pending or firing whose name matches the regular expression. */
+    void awaitEndOf(String name) {
+        try {
+            Eventually.inKubernetes("the end of the alerts " + name)
+                    .atMost(Duration.ofSeconds(Eventually.GUARD_SECONDS))
+                    .until(() -> prometheus.alerts().stream()
+                            .noneMatch(alert ->
+                                    alert.at("/labels/alertname").asText().matches(name)));
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("alerts do not resolve\n" + seen(), e);
+        }
     }
 
     private String seen() {

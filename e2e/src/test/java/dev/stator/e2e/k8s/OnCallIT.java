@@ -266,13 +266,16 @@ class OnCallIT {
         NODES.forEach(node -> faults.throttle(node, "100m"));
         startRequests("burst", "--parallel --parallel-max 200 -X PUT -d tea");
         try {
-            assertThat(incident.awaitAlert(FELT, 15, STORE, "is overloaded")).contains("the node is overloaded");
+            incident.awaitAlert(FELT, 15, STORE, "is overloaded");
+            incident.awaitInCheck("the node is overloaded");
             incident.fix(Map.of("CPU", "100m", "MEMORY", "1500Mi"));
             cart.awaitReady();
-            incident.awaitEnd("StatorNodeSlow", "StatorLongPauses");
+            incident.awaitEndOf(FELT);
         } finally {
             cart.client().exec("touch", "/tmp/burst.stop").orFail();
         }
+        // The burst fills the cores that all pods share, so nodes may find their peers slow until it has stopped.
+        incident.awaitEnd("StatorNodeSlow", "StatorLongPauses");
     }
 
     @Test
