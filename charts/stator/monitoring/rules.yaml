@@ -54,10 +54,12 @@ groups:
     expr: group by (namespace, store, pod) (stator_in_doubt == 1)
     labels: {fault: quarantined, cause: is quarantined}
   - record: stator:node_fault
+    # What a node has found between its start and its first scrape is no increase.
     expr: >-
       group by (namespace, store, pod) (
       increase(stator_read_error_total[1h]) > 0 and stator_read_error_total > 0
-      or increase(stator_record_healed_total[1h]) > 0 and stator_record_healed_total > 0)
+      or increase(stator_record_healed_total[1h]) > 0 and stator_record_healed_total > 0
+      or (stator_read_error_total > 0 or stator_record_healed_total > 0) and time() - process_start_time_seconds < 3600)
     labels: {fault: damaged, cause: has damaged or unreadable records on its disk}
   - record: stator:node_fault
     expr: group by (namespace, store, pod) (stator_disk_used_ratio > 0.8)

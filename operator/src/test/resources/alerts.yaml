@@ -507,6 +507,27 @@ tests:
         runbook: docs/OPERATIONS.md#damaged-records
   - alertname: StatorDiskDamaged
     eval_time: 10m
+- name: a damaged record that a node has found before its first scrape
+  interval: 1m
+  input_series:
+  - series: stator_read_error_total{namespace="shop", store="orders", pod="orders-a-1"}
+    values: _ _ 1x70
+  - series: process_start_time_seconds{namespace="shop", store="orders", pod="orders-a-1"}
+    values: _ _ 90x70
+  - series: stator_read_error_total{namespace="shop", store="cart", pod="cart-a-0"}
+    values: _ _ 0x70
+  - series: process_start_time_seconds{namespace="shop", store="cart", pod="cart-a-0"}
+    values: _ _ 90x70
+  alert_rule_test:
+  - alertname: StatorDiskDamaged
+    eval_time: 3m
+    exp_alerts:
+    - exp_labels: {namespace: shop, store: orders, pod: orders-a-1, severity: warning}
+      exp_annotations:
+        summary: Node orders-a-1 of store shop/orders has found damaged or unreadable records on its disk.
+        runbook: docs/OPERATIONS.md#damaged-records
+  - alertname: StatorDiskDamaged
+    eval_time: 63m
 - name: a wrong clock
   interval: 1m
   input_series:
