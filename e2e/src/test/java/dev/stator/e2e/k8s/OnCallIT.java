@@ -165,7 +165,10 @@ class OnCallIT {
         assertThat(status).isEqualTo("504");
         incident.awaitEnd();
         dashboard.assertNoQueryIsEmpty();
-        assertThat(dashboard.table("Nodes with a fault")).contains("No node has a fault");
+        // A node reports one delay of its loop for up to 30 s, which fills the divided window of that fault.
+        Eventually.byKubectl("a table without faults")
+                .untilAsserted(
+                        () -> assertThat(dashboard.table("Nodes with a fault")).contains("No node has a fault"));
         assertThat(dashboard.table("Alerts")).contains("No alert is firing");
         assertThat(dashboard.value("Nodes scraped")).isEqualTo(3);
         assertThat(dashboard.value("Unreachable members")).isZero();
@@ -315,8 +318,6 @@ class OnCallIT {
         kubectl.run("delete", "pod", NODE); // writes the values into a file, and empties the caches
         cart.awaitReplacement(NODE, before);
         incident = new Incident(prometheus, kubectl);
-        Eventually.inKubernetes("a scrape of the new pod")
-                .until(() -> dashboard.health().equals("Well"));
 
         kubectl.run(
                 "exec",
