@@ -26,8 +26,8 @@ final class PodTrouble {
     private static final Set<String> STARTING = Set.of("ContainerCreating", "PodInitializing");
 
     /** Lines of a log that do not describe an error: the JVM's banner, and the frames of a stack trace. */
-    private static final Pattern NOISE =
-            Pattern.compile("|(NOTE: )?Picked up .*|OpenJDK .* warning: .*|at \\S+\\(.*|\\.\\.\\. \\d+ more");
+    private static final Pattern NOISE = Pattern.compile(
+            "|(NOTE: )?Picked up .*|OpenJDK .* warning: .*|at \\S+\\(.*|\\.\\.\\. \\d+ (more|common frames omitted)");
 
     private static final Pattern ERROR = Pattern.compile("\\S+Z ERROR \\S+ (.*)");
 

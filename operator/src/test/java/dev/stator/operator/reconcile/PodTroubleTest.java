@@ -42,7 +42,7 @@ class PodTroubleTest {
                 \tat dev.stator.node.Disk.write(Disk.java:1)
                 Caused by: java.io.IOException: Input/output error
                 \tat java.base/sun.nio.ch.FileDispatcherImpl.write0(Native Method)
-                \t... 3 more
+                \t... 3 common frames omitted
                 """))
                 .isEqualTo("the node ends: it cannot go on safely: Caused by: java.io.IOException: Input/output error");
     }
