@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /** What a person on call sees and does, from a fault until its alerts have resolved. */
 final class Incident {
     /** The drill divides the times of the rules, but not those of Kubernetes, of gossip, or of a busy machine. */
-    private static final Duration UNDIVIDED = Duration.ofSeconds(60);
+    static final Duration UNDIVIDED = Duration.ofSeconds(60);
 
     private static final int LOG_LINES_MAX = 100;
 

@@ -167,6 +167,7 @@ class OnCallIT {
         dashboard.assertNoQueryIsEmpty();
         // A node reports one delay of its loop for up to 30 s, which fills the divided window of that fault.
         Eventually.byKubectl("a table without faults")
+                .atMost(Incident.UNDIVIDED)
                 .untilAsserted(
                         () -> assertThat(dashboard.table("Nodes with a fault")).contains("No node has a fault"));
         assertThat(dashboard.table("Alerts")).contains("No alert is firing");

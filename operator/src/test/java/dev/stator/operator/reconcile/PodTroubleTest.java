@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Explanations for pods that do not serve. */
 class PodTroubleTest {
@@ -34,16 +36,17 @@ class PodTroubleTest {
                 """)).isEqualTo("environment: STATOR_FACTOR must be 1..7, not '9'");
     }
 
-    @Test
-    void causeOfAnErrorIsTheLastOneOfItsTrace() {
+    @ParameterizedTest
+    @ValueSource(strings = {"more", "common frames omitted"}) // as the JDK and Logback end a trace
+    void causeOfAnErrorIsTheLastOneOfItsTrace(String end) {
         assertThat(PodTrouble.lastError("""
                 2026-01-01T00:00:01.000Z ERROR NodeMain the node ends: it cannot go on safely
                 java.lang.IllegalStateException: a write failed
                 \tat dev.stator.node.Disk.write(Disk.java:1)
                 Caused by: java.io.IOException: Input/output error
                 \tat java.base/sun.nio.ch.FileDispatcherImpl.write0(Native Method)
-                \t... 3 common frames omitted
-                """))
+                \t... 3 %s
+                """.formatted(end)))
                 .isEqualTo("the node ends: it cannot go on safely: Caused by: java.io.IOException: Input/output error");
     }
 
