@@ -46,7 +46,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.12.12</nullaway.version>
     <openapi-validator.version>2.46.1</openapi-validator.version> <!-- Version 3 needs Java 21. -->
-    <palantir.version>2.83.0</palantir.version>
+    <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <simpleclient.version>0.16.0</simpleclient.version>
@@ -279,7 +279,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>2.46.1</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes><include>src/*/java/**/*.java</include></includes>

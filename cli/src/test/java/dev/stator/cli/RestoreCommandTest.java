@@ -93,8 +93,9 @@ class RestoreCommandTest {
 
         MemoryKeys some = scene.emptyStore();
         scene.restore("--prefix", "key/1");
-        assertThat(some.values()).hasSize(11).allSatisfy((key, value) -> assertThat(key)
-                .startsWith("key/1"));
+        assertThat(some.values())
+                .hasSize(11)
+                .allSatisfy((key, value) -> assertThat(key).startsWith("key/1"));
         scene.restore("--prefix", "Key/").warns("no key of the backup begins with 'Key/'");
 
         MemoryKeys all = scene.emptyStore();

@@ -54,8 +54,9 @@ final class Results {
     static DetailedRead.Kind kindOf(JsonNode version) {
         Map<String, Instant> fieldExpires = new HashMap<>();
         JsonNode times = version.path("fieldExpires");
-        times.fieldNames().forEachRemaining(name -> instant(times.path(name).asText())
-                .ifPresent(end -> fieldExpires.put(name, end)));
+        times.fieldNames()
+                .forEachRemaining(
+                        name -> instant(times.path(name).asText()).ifPresent(end -> fieldExpires.put(name, end)));
         return new DetailedRead.Kind(version.path("fields").asBoolean(), fieldExpires);
     }
 

@@ -67,9 +67,11 @@ class BatchesTest {
                         Optional.of("Fri, 02 Jan 2026 00:00:01 GMT"),
                         new Context("c0")));
         assertThat(read.get(Key.of("k1")))
-                .isInstanceOfSatisfying(ReadResult.Siblings.class, siblings -> assertThat(siblings.versions())
-                        .extracting(Sibling::value)
-                        .containsExactly(MILK, MILK));
+                .isInstanceOfSatisfying(
+                        ReadResult.Siblings.class,
+                        siblings -> assertThat(siblings.versions())
+                                .extracting(Sibling::value)
+                                .containsExactly(MILK, MILK));
         assertThat(read.get(Key.of("k2"))).isEqualTo(new ReadResult.NotFound(new Context("c2"), true));
         assertThat(node.batches()).hasSize(1);
     }
@@ -126,8 +128,9 @@ class BatchesTest {
 
         assertThat(put.get()).isInstanceOf(WriteResult.Written.class);
         assertThat(patched.get())
-                .isInstanceOfSatisfying(WriteResult.Refused.class, refused -> assertThat(refused.reason())
-                        .contains("upgrade the store"));
+                .isInstanceOfSatisfying(
+                        WriteResult.Refused.class,
+                        refused -> assertThat(refused.reason()).contains("upgrade the store"));
     }
 
     @Test
@@ -357,8 +360,9 @@ class BatchesTest {
         goOn.countDown();
 
         assertThat(begun.get().get(1).get())
-                .isInstanceOfSatisfying(WriteResult.Written.class, written -> assertThat(written.attempts())
-                        .isEqualTo(2));
+                .isInstanceOfSatisfying(
+                        WriteResult.Written.class,
+                        written -> assertThat(written.attempts()).isEqualTo(2));
         assertThat(operations(node)).extracting(BatchesTest::keyOf).containsExactly("k0", "k1", "k1");
     }
 

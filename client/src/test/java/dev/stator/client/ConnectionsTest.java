@@ -79,10 +79,10 @@ class ConnectionsTest {
         }));
         Relay relay = opened.add(Relay.before(node.address().port()));
         FakeNode other = opened.add(FakeNode.answering(FakeNode.value("milk")));
-        StatorClient client = opened.client(
-                ClientConfig.of(List.of(new Address("127.0.0.1", relay.port()), other.address()), FakeNode.caPem())
-                        .withoutRing()
-                        .withTimeout(Duration.ofSeconds(8)));
+        StatorClient client = opened.client(ClientConfig.of(
+                        List.of(new Address("127.0.0.1", relay.port()), other.address()), FakeNode.caPem())
+                .withoutRing()
+                .withTimeout(Duration.ofSeconds(8)));
         List<CompletableFuture<ReadResult>> reads = new ArrayList<>();
         for (int i = 0; i < 2 * pooled; i++) { // the two endpoints take turns
             reads.add(client.get(KEY));
@@ -204,8 +204,12 @@ class ConnectionsTest {
 
         ReadResult result = client(loopback, new Address("other.example", port)).get(KEY);
 
-        assertThat(result).isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
-                .contains("its certificate is not trusted: No subject alternative DNS name matching other.example"));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        ReadResult.Failed.class,
+                        failed -> assertThat(failed.reason())
+                                .contains(
+                                        "its certificate is not trusted: No subject alternative DNS name matching other.example"));
         assertThat(node.all()).isEmpty();
         assertThat(client(loopback, new Address("localhost", port)).get(KEY))
                 .as("the same server under a name of its certificate")

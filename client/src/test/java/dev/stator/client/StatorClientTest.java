@@ -85,8 +85,9 @@ class StatorClientTest {
             });
 
             assertThat(client(node).put(Key.of("a//b"), bytes("milk")))
-                    .isInstanceOfSatisfying(WriteResult.Written.class, written -> assertThat(written.attempts())
-                            .isEqualTo(1));
+                    .isInstanceOfSatisfying(
+                            WriteResult.Written.class,
+                            written -> assertThat(written.attempts()).isEqualTo(1));
 
             assertThat(node.asked()).extracting(FakeNode.Asked::path).containsExactly("/v1/keys/a//b");
         }
@@ -174,8 +175,9 @@ class StatorClientTest {
         FakeNode node = node(FakeNode.status(204));
 
         assertThat(client(node).put(KEY, bytes(""))).isInstanceOf(WriteResult.Written.class);
-        assertThat(node.asked()).singleElement().satisfies(asked -> assertThat(asked.headers())
-                .containsEntry("content-length", "0"));
+        assertThat(node.asked())
+                .singleElement()
+                .satisfies(asked -> assertThat(asked.headers()).containsEntry("content-length", "0"));
     }
 
     @Test
@@ -256,8 +258,9 @@ class StatorClientTest {
         });
 
         assertThat(client.blocking().get(KEY))
-                .isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("unknown host"));
+                .isInstanceOfSatisfying(
+                        ReadResult.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("unknown host"));
     }
 
     @Test
@@ -455,8 +458,9 @@ class StatorClientTest {
                 new ClientConfig(List.of(node.address()), Optional.empty(), Duration.ofMillis(100), 1, false);
 
         assertThat(open(trustingOthers).blocking().get(KEY))
-                .isInstanceOfSatisfying(ReadResult.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("its certificate is not trusted"));
+                .isInstanceOfSatisfying(
+                        ReadResult.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("its certificate is not trusted"));
         assertThat(node.asked()).isEmpty();
     }
 

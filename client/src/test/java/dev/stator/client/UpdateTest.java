@@ -63,8 +63,10 @@ class UpdateTest {
     @Test
     void keyWithTooManyVersionsIsReadAgain() throws Exception {
         AtomicInteger puts = new AtomicInteger();
-        answers(FakeNode.value("milk"), (exchange, asked) -> FakeNode.status(puts.incrementAndGet() == 1 ? 428 : 204)
-                .answer(exchange, asked));
+        answers(
+                FakeNode.value("milk"),
+                (exchange, asked) ->
+                        FakeNode.status(puts.incrementAndGet() == 1 ? 428 : 204).answer(exchange, asked));
 
         assertThat(update(UpdateTest::withTea)).isInstanceOf(WriteResult.Written.class);
         assertThat(node.asked()).extracting(FakeNode.Asked::method).containsExactly("GET", "PUT", "GET", "PUT");
@@ -73,10 +75,12 @@ class UpdateTest {
     @Test
     void changeIsNotRepeatedAfterAPutThatMayBeApplied() throws Exception {
         AtomicInteger puts = new AtomicInteger();
-        answers(FakeNode.value("milk"), (exchange, asked) -> (puts.incrementAndGet() == 1
-                        ? FakeNode.breaksOff()
-                        : FakeNode.problem(428, "{\"outcome\":\"not-applied\"}"))
-                .answer(exchange, asked));
+        answers(
+                FakeNode.value("milk"),
+                (exchange, asked) -> (puts.incrementAndGet() == 1
+                                ? FakeNode.breaksOff()
+                                : FakeNode.problem(428, "{\"outcome\":\"not-applied\"}"))
+                        .answer(exchange, asked));
 
         assertThat(update(UpdateTest::withTea)).isInstanceOf(WriteResult.Unknown.class);
         assertThat(node.asked()).extracting(FakeNode.Asked::method).containsExactly("GET", "PUT", "PUT");

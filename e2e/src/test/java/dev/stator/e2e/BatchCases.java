@@ -45,9 +45,12 @@ abstract class BatchCases {
 
         try (StatorClient client = cluster.patientClientOf(cluster.node(0))) {
             assertThat(client.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
-            client.blocking().getAll(values.keySet()).forEach((key, read) -> assertThat(read)
-                    .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
-                            .isEqualTo(values.get(key))));
+            client.blocking()
+                    .getAll(values.keySet())
+                    .forEach((key, read) -> assertThat(read)
+                            .isInstanceOfSatisfying(
+                                    ReadResult.Found.class,
+                                    found -> assertThat(found.value()).isEqualTo(values.get(key))));
         }
     }
 

@@ -64,16 +64,18 @@ abstract class CommandCases {
         cluster.inProcess("put", "session", "x7f", "--ttl", "1h").orFail();
         for (Cluster.Node node : cluster.nodes()) {
             assertThat(read(node, key))
-                    .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.expires())
-                            .isPresent());
+                    .isInstanceOfSatisfying(
+                            ReadResult.Found.class,
+                            found -> assertThat(found.expires()).isPresent());
         }
         cluster.inProcess("put", "session", "x7f", "--ttl", "2s").orFail();
         Thread.sleep(3_000);
 
         for (Cluster.Node node : cluster.nodes()) {
             assertThat(read(node, key))
-                    .isInstanceOfSatisfying(ReadResult.NotFound.class, gone -> assertThat(gone.deleted())
-                            .isTrue());
+                    .isInstanceOfSatisfying(
+                            ReadResult.NotFound.class,
+                            gone -> assertThat(gone.deleted()).isTrue());
         }
         assertThat(cluster.stator("get", "session").exit()).isEqualTo(4);
     }

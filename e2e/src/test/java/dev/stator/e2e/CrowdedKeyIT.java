@@ -70,8 +70,9 @@ class CrowdedKeyIT {
             assertThat(answers).containsKey("300");
             assertThat(done).isPositive();
             assertThat(client.blocking().get(HOT))
-                    .isInstanceOfSatisfying(ReadResult.Siblings.class, all -> assertThat(all.versions())
-                            .hasSize(VERSIONS));
+                    .isInstanceOfSatisfying(
+                            ReadResult.Siblings.class,
+                            all -> assertThat(all.versions()).hasSize(VERSIONS));
         }
     }
 
@@ -87,13 +88,19 @@ class CrowdedKeyIT {
             Map<String, Integer> ofPatches = new ConcurrentHashMap<>();
 
             Eventually.await("the limit").until(() -> {
-                join(clients(cluster, ofObjects, request -> request.method("PATCH", BodyPublishers.ofString(object))
-                        .header("Content-Type", "application/vnd.stator.fields+json")
-                        .header("Stator-Context", unseen)));
+                join(clients(
+                        cluster,
+                        ofObjects,
+                        request -> request.method("PATCH", BodyPublishers.ofString(object))
+                                .header("Content-Type", "application/vnd.stator.fields+json")
+                                .header("Stator-Context", unseen)));
                 return ofObjects.containsKey("428");
             });
-            join(clients(cluster, ofPatches, request -> request.method("PATCH", BodyPublishers.ofString("{\"a\":1}"))
-                    .header("Content-Type", "application/json")));
+            join(clients(
+                    cluster,
+                    ofPatches,
+                    request -> request.method("PATCH", BodyPublishers.ofString("{\"a\":1}"))
+                            .header("Content-Type", "application/json")));
             System.out.println("hot object: whole objects " + ofObjects + ", patches " + ofPatches);
 
             assertThat(cluster.nodes()).extracting(Cluster.Node::pid).isEqualTo(before);

@@ -58,11 +58,15 @@ class EarlyPurgeIT {
             System.out.println("  early purge: bytes of the files before " + before);
             assertThat(before).allMatch(bytes -> bytes >= (long) KEYS * VALUE_BYTES);
 
-            await("purged", expiry, () -> perNode(cluster, "stator_purged_total").stream()
-                    .allMatch(keys -> keys >= EXPIRED));
+            await(
+                    "purged",
+                    expiry,
+                    () -> perNode(cluster, "stator_purged_total").stream().allMatch(keys -> keys >= EXPIRED));
             System.out.println("  early purge: bytes of the files at the purge " + fileBytes(cluster));
-            await("freed", expiry, () -> fileBytes(cluster).stream()
-                    .allMatch(bytes -> bytes <= FILES_SHARE_MAX * KEYS * VALUE_BYTES));
+            await(
+                    "freed",
+                    expiry,
+                    () -> fileBytes(cluster).stream().allMatch(bytes -> bytes <= FILES_SHARE_MAX * KEYS * VALUE_BYTES));
             System.out.println("  early purge: bytes of the files after " + fileBytes(cluster));
 
             assertThat(perNode(cluster, "stator_purged_total")).containsOnly((long) EXPIRED);

@@ -62,8 +62,9 @@ final class ExpiringKeys {
         end = end.plus(DAY);
         for (Key key : live) {
             assertThat(client.touch(key, end).join())
-                    .isInstanceOfSatisfying(TouchResult.Renewed.class, renewed -> assertThat(renewed.expires())
-                            .contains(end));
+                    .isInstanceOfSatisfying(
+                            TouchResult.Renewed.class,
+                            renewed -> assertThat(renewed.expires()).contains(end));
         }
         assertThat(client.touchAll(deleted, DAY).join().values()).allMatch(TouchResult.NotFound.class::isInstance);
     }

@@ -159,8 +159,9 @@ abstract class GatewayCases {
         assertThat(command.errWithoutRetries()).containsExactly("stator: 'never-written' has no value");
         try (StatorClient client = open(writeToken)) {
             assertThat(client.touch(key, Duration.ofHours(2)).join())
-                    .isInstanceOfSatisfying(TouchResult.Renewed.class, renewed -> assertThat(renewed.expires())
-                            .contains(end));
+                    .isInstanceOfSatisfying(
+                            TouchResult.Renewed.class,
+                            renewed -> assertThat(renewed.expires()).contains(end));
             assertThat(client.touch(Key.of("never-written"), end).join()).isEqualTo(new TouchResult.NotFound());
         }
     }
@@ -470,8 +471,10 @@ abstract class GatewayCases {
     }
 
     private static void assertFound(ReadResult result, byte[] value) {
-        assertThat(result).isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
-                .isEqualTo(value));
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        ReadResult.Found.class,
+                        found -> assertThat(found.value()).isEqualTo(value));
     }
 
     private static void assertFails(Shell.Result result, String message) {

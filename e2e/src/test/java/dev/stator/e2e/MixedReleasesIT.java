@@ -311,9 +311,10 @@ class MixedReleasesIT {
         for (int i = 0; i < 20; i++) {
             Key key = Key.of("forwarded/" + random.nextLong());
             assertThat(writer.blocking().put(key, key.bytes())).isInstanceOf(WriteResult.Written.class);
-            Eventually.await("the value of " + key).untilAsserted(() -> assertThat(
-                            ChaosUser.bytesIn(reader.blocking().get(key)))
-                    .containsExactly(key.bytes()));
+            Eventually.await("the value of " + key)
+                    .untilAsserted(
+                            () -> assertThat(ChaosUser.bytesIn(reader.blocking().get(key)))
+                                    .containsExactly(key.bytes()));
         }
     }
 
@@ -339,10 +340,11 @@ class MixedReleasesIT {
     private static void awaitObjects(List<Key> keys, StatorClient client, String json) throws IOException {
         JsonNode expected = JSON.readTree(json.replace('\'', '"'));
         for (Key key : keys) {
-            Eventually.await("the object of " + key).untilAsserted(() -> assertThat(
-                            ChaosUser.bytesIn(client.blocking().get(key)))
-                    .map(JSON::readTree)
-                    .containsExactly(expected));
+            Eventually.await("the object of " + key)
+                    .untilAsserted(
+                            () -> assertThat(ChaosUser.bytesIn(client.blocking().get(key)))
+                                    .map(JSON::readTree)
+                                    .containsExactly(expected));
         }
     }
 
@@ -352,9 +354,11 @@ class MixedReleasesIT {
         random.longs(300).mapToObj(number -> Key.of("batched/" + number)).forEach(key -> values.put(key, key.bytes()));
 
         assertThat(writer.blocking().putAll(values).values()).hasOnlyElementsOfType(WriteResult.Written.class);
-        Eventually.await("the values of a batch").untilAsserted(() -> reader.blocking()
-                .getAll(values.keySet())
-                .forEach((key, read) -> assertThat(ChaosUser.bytesIn(read)).containsExactly(key.bytes())));
+        Eventually.await("the values of a batch")
+                .untilAsserted(() -> reader.blocking()
+                        .getAll(values.keySet())
+                        .forEach((key, read) ->
+                                assertThat(ChaosUser.bytesIn(read)).containsExactly(key.bytes())));
     }
 
     private void work(List<Crowd> crowds) throws Exception {

@@ -73,10 +73,12 @@ class OverloadIT {
                     .isGreaterThanOrEqualTo(flood.shed());
             Eventually.await("50 successful puts in a row").until(() -> serves(client.blocking()));
             cluster.awaitFullReplication();
-            assertThat(read(patient, flood.acknowledged())).allSatisfy((key, read) -> assertThat(read)
-                    .as("%s", key)
-                    .isInstanceOfSatisfying(ReadResult.Found.class, found -> assertThat(found.value())
-                            .isEqualTo(key.bytes())));
+            assertThat(read(patient, flood.acknowledged()))
+                    .allSatisfy((key, read) -> assertThat(read)
+                            .as("%s", key)
+                            .isInstanceOfSatisfying(
+                                    ReadResult.Found.class,
+                                    found -> assertThat(found.value()).isEqualTo(key.bytes())));
             assertThat(read(patient, flood.refused()))
                     .allSatisfy((key, read) -> assertThat(read).as("%s", key).isInstanceOf(ReadResult.NotFound.class));
         }

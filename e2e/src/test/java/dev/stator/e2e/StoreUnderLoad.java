@@ -75,8 +75,9 @@ final class StoreUnderLoad implements AutoCloseable {
             assertThat(apply(nodes, "").out()).contains(added + " joins", 192 / nodes + " of 192 replicas move");
             assertThat(shares()).hasSize(nodes).containsOnly(1.0 / nodes);
             assertThat(cluster.nodes()).as("the same processes").containsAll(running);
-            Eventually.await("the new settings of transfers").until(() -> cluster.logOf(running.get(0))
-                    .contains("maxConcurrentTransfers=8 targetP99Millis=500"));
+            Eventually.await("the new settings of transfers")
+                    .until(() ->
+                            cluster.logOf(running.get(0)).contains("maxConcurrentTransfers=8 targetP99Millis=500"));
 
             String diskBefore = cluster.statusOf(1).path("storeId").asText();
             crowd.beginBurst();
@@ -296,26 +297,29 @@ final class StoreUnderLoad implements AutoCloseable {
         disk.assumePossible();
         assertThat(cluster.statusOf(0).at("/disk/totalBytes").asLong()).isEqualTo(SmallDisk.BYTES);
         Cluster.Node node = cluster.node(0);
-        during(tally, () -> Eventually.await("a write that meets the full disk").until(() -> {
-            large.putAll();
-            SmallDisk.Hog hog = disk.hog(cluster);
-            try {
-                Eventually.await("a node that ends or reports a full disk").until(() -> {
+        during(
+                tally,
+                () -> Eventually.await("a write that meets the full disk").until(() -> {
                     large.putAll();
-                    return !node.isAlive() || cluster.disk(0).equals("full");
-                });
-                if (!node.isAlive()) {
-                    awaitStartWithoutSpace(node);
-                    large.putAll();
-                    tally.awaitSuccesses(PHASE_OPERATIONS);
-                }
-            } finally {
-                hog.release();
-            }
-            Eventually.await("a node that serves from a disk with free space")
-                    .until(() -> cluster.isReady(0) && cluster.disk(0).equals("ok"));
-            return !node.isAlive();
-        }));
+                    SmallDisk.Hog hog = disk.hog(cluster);
+                    try {
+                        Eventually.await("a node that ends or reports a full disk")
+                                .until(() -> {
+                                    large.putAll();
+                                    return !node.isAlive() || cluster.disk(0).equals("full");
+                                });
+                        if (!node.isAlive()) {
+                            awaitStartWithoutSpace(node);
+                            large.putAll();
+                            tally.awaitSuccesses(PHASE_OPERATIONS);
+                        }
+                    } finally {
+                        hog.release();
+                    }
+                    Eventually.await("a node that serves from a disk with free space")
+                            .until(() -> cluster.isReady(0) && cluster.disk(0).equals("ok"));
+                    return !node.isAlive();
+                }));
         assertThat(cluster.logOf(node)).contains("No space left on device");
     }
 

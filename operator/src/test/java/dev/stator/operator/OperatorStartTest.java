@@ -119,9 +119,11 @@ class OperatorStartTest {
 
         operator.start();
 
-        Eventually.await("both objects").pollInSameThread().untilAsserted(() -> assertThat(cachedConfigMaps(operator))
-                .map(map -> map.getMetadata().getNamespace() + " " + map.getData())
-                .containsExactlyInAnyOrder("bank {}", "shop {}"));
+        Eventually.await("both objects")
+                .pollInSameThread()
+                .untilAsserted(() -> assertThat(cachedConfigMaps(operator))
+                        .map(map -> map.getMetadata().getNamespace() + " " + map.getData())
+                        .containsExactlyInAnyOrder("bank {}", "shop {}"));
     }
 
     private static Controller<?> controller(Operator operator) {

@@ -127,8 +127,9 @@ class StatorSessionAutoConfigurationTest {
 
     @Test
     void webFluxGetsAWarning(CapturedOutput log) {
-        application.withPropertyValues("stator.endpoints=127.0.0.1").run(context -> assertThat(context)
-                .hasNotFailed());
+        application
+                .withPropertyValues("stator.endpoints=127.0.0.1")
+                .run(context -> assertThat(context).hasNotFailed());
         assertThat(log).doesNotContain(UNUSED);
 
         new ReactiveWebApplicationContextRunner()

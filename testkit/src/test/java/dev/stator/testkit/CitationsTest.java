@@ -54,8 +54,10 @@ class CitationsTest {
         SECTION.matcher(protocol).results().forEach(part -> known.add("PROTOCOL §" + part.group(1)));
         RULE.matcher(protocol).results().forEach(part -> known.add("PROTOCOL rule " + part.group(1)));
         String failures = Files.readString(REPOSITORY.resolve("docs/internals/FAILURES.md"));
-        ROW.matcher(failures).results().forEach(row -> List.of(row.group(1).split(", ", -1))
-                .forEach(number -> known.add("FAILURES " + number)));
+        ROW.matcher(failures)
+                .results()
+                .forEach(row ->
+                        List.of(row.group(1).split(", ", -1)).forEach(number -> known.add("FAILURES " + number)));
 
         Set<String> unknown = new TreeSet<>();
         for (Path source : sources()) {

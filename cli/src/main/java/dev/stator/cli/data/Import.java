@@ -147,10 +147,13 @@ public final class Import {
         KeyImport key = new KeyImport(batches, entry, replaces, suitsAnyStore || keepsSiblings.getAsBoolean(), clock);
         boolean isBatched = bytes <= BATCHED_BYTES_MAX
                 || (bytes <= BATCHED_JSON_BYTES_MAX && entry.versions().stream().anyMatch(Version::isJson));
-        return new Batch.Work(place, bytes, () -> (isBatched
-                        ? batches.getDetailed(entry.key())
-                        : client.get(entry.key()).thenApply(result -> new DetailedRead(result, List.of())))
-                .thenCompose(key::after));
+        return new Batch.Work(
+                place,
+                bytes,
+                () -> (isBatched
+                                ? batches.getDetailed(entry.key())
+                                : client.get(entry.key()).thenApply(result -> new DetailedRead(result, List.of())))
+                        .thenCompose(key::after));
     }
 
     /**

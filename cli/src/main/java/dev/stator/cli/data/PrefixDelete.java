@@ -47,9 +47,12 @@ public final class PrefixDelete {
         while (!pages.isEnd() && !batch.isStopped()) {
             for (String line : pages.take()) {
                 Key key = KeyPages.key(line);
-                batch.add(PrintableText.quoted(KeyNames.of(key)), 0, () -> client.batching()
-                        .delete(key, WriteOptions.PLAIN)
-                        .thenApply(result -> KeyResult.of(result, KeyResult.Done.DELETED)));
+                batch.add(
+                        PrintableText.quoted(KeyNames.of(key)),
+                        0,
+                        () -> client.batching()
+                                .delete(key, WriteOptions.PLAIN)
+                                .thenApply(result -> KeyResult.of(result, KeyResult.Done.DELETED)));
                 progress.show(batch.count(), Optional.of(Math.min(1, batch.count() / (double) expected)));
             }
         }

@@ -113,8 +113,9 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
     }
 
     private boolean isWithin(List<Version> some, List<Version> all, Instant now) {
-        return some.stream().allMatch(one -> all.stream()
-                .anyMatch(other -> knowsKinds ? one.isSame(other, now) : one.looksSame(other, now)));
+        return some.stream()
+                .allMatch(one -> all.stream()
+                        .anyMatch(other -> knowsKinds ? one.isSame(other, now) : one.looksSame(other, now)));
     }
 
     private static Instant newest(List<Version> versions) {

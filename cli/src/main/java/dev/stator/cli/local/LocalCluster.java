@@ -187,9 +187,10 @@ public final class LocalCluster {
         progress.accept(
                 "starting " + CountText.of(nodes.names().size(), "node") + ": " + String.join(", ", nodes.names()));
         nodes.startAll();
-        nodes.awaitEach("answer", node -> NodeAdmin.status(
-                        nodes.identity().portsOf(node).adminUrl())
-                .isPresent());
+        nodes.awaitEach(
+                "answer",
+                node -> NodeAdmin.status(nodes.identity().portsOf(node).adminUrl())
+                        .isPresent());
         change.start();
         nodes.awaitEach("become ready", this::isReadyOrQuarantined);
     }

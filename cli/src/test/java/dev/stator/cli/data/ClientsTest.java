@@ -37,8 +37,9 @@ class ClientsTest {
     void allClientsAreClosed() {
         clients.close();
 
-        assertThat(all).allSatisfy(client -> assertThatThrownBy(() -> client.get(Key.of("a")))
-                .hasMessage("the client is closed"));
+        assertThat(all)
+                .allSatisfy(client ->
+                        assertThatThrownBy(() -> client.get(Key.of("a"))).hasMessage("the client is closed"));
     }
 
     @Test

@@ -19,8 +19,9 @@ class FreePortsTest {
         for (int i = 0; i < 1_000; i++) {
             NodePorts three = ports.take();
             for (int port : new int[] {three.http(), three.internode(), three.admin()}) {
-                assertThat(port).isBetween(1_024, 32_767).satisfies(p -> assertThat(p % 3)
-                        .isNotZero());
+                assertThat(port)
+                        .isBetween(1_024, 32_767)
+                        .satisfies(p -> assertThat(p % 3).isNotZero());
                 assertThat(given.add(port)).isTrue();
             }
         }

@@ -79,9 +79,10 @@ final class Incident {
      * the drill does not divide, so an alert of a few minutes can come before the warning.
      */
     void awaitInCheck(String warning) {
-        Eventually.byKubectl(warning).atMost(UNDIVIDED).untilAsserted(() -> assertThat(
-                        runbook.run(kubectl, 0, Map.of()))
-                .contains(warning));
+        Eventually.byKubectl(warning)
+                .atMost(UNDIVIDED)
+                .untilAsserted(
+                        () -> assertThat(runbook.run(kubectl, 0, Map.of())).contains(warning));
     }
 
     /** Runs the scripts that follow the check of the last alert. */

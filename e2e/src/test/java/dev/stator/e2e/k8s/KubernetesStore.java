@@ -186,9 +186,10 @@ final class KubernetesStore {
 
     /** Waits for an event of the store with this reason, and with these words in its message. */
     void awaitEvent(String reason, String words) {
-        Eventually.inKubernetes("the event " + reason).until(() -> kubectl.events("cart").stream()
-                .anyMatch(event -> event.get("reason").asText().equals(reason)
-                        && event.path("message").asText().contains(words)));
+        Eventually.inKubernetes("the event " + reason)
+                .until(() -> kubectl.events("cart").stream()
+                        .anyMatch(event -> event.get("reason").asText().equals(reason)
+                                && event.path("message").asText().contains(words)));
     }
 
     void awaitEvents(String... reasons) {
@@ -209,10 +210,11 @@ final class KubernetesStore {
     /** Waits until another pod of this name is ready. */
     void awaitReplacement(String pod, Map<String, Start> before) {
         String old = start(before, pod).podUid();
-        Eventually.inKubernetes("the replacement of " + pod).until(() -> kubectl.jsonIfThere("pod/" + pod)
-                .filter(found ->
-                        isReady(found) && !found.at("/metadata/uid").asText().equals(old))
-                .isPresent());
+        Eventually.inKubernetes("the replacement of " + pod)
+                .until(() -> kubectl.jsonIfThere("pod/" + pod)
+                        .filter(found -> isReady(found)
+                                && !found.at("/metadata/uid").asText().equals(old))
+                        .isPresent());
     }
 
     /** Returns the names of the store's pods, sorted. */

@@ -27,10 +27,11 @@ class OperatorOutageIT {
         operator.run("scale", "deployment/stator-operator", "--replicas=1");
         operator.run("rollout", "status", "deployment/stator-operator", Kubectl.TIMEOUT);
         String pod = installed.operatorPods().get(0).at("/metadata/name").asText();
-        Eventually.inKubernetes("a new leading operator").until(() -> operator.json("lease/stator-operator")
-                .at("/spec/holderIdentity")
-                .asText()
-                .contains(pod));
+        Eventually.inKubernetes("a new leading operator")
+                .until(() -> operator.json("lease/stator-operator")
+                        .at("/spec/holderIdentity")
+                        .asText()
+                        .contains(pod));
         cart.kubectl().awaitObject("poddisruptionbudget/cart");
 
         assertThat(alone).isEqualTo("still here");

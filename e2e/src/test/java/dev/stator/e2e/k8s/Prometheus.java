@@ -125,10 +125,11 @@ final class Prometheus {
             job.putArray("kubernetes_sd_configs").addObject().put("role", "pod");
             ArrayNode steps = job.putArray("relabel_configs");
             step(steps, "__meta_kubernetes_pod_phase").put("action", "drop").put("regex", "Failed|Succeeded");
-            podMonitor.at("/selector/matchLabels").forEachEntry((label, value) -> step(
-                            steps, POD_LABEL + label.replaceAll("\\W", "_"))
-                    .put("action", "keep")
-                    .put("regex", value.asText()));
+            podMonitor
+                    .at("/selector/matchLabels")
+                    .forEachEntry((label, value) -> step(steps, POD_LABEL + label.replaceAll("\\W", "_"))
+                            .put("action", "keep")
+                            .put("regex", value.asText()));
             step(steps, "__meta_kubernetes_pod_container_port_name")
                     .put("action", "keep")
                     .put("regex", port);

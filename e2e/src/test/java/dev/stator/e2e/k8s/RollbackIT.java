@@ -65,7 +65,8 @@ class RollbackIT {
     /** Sets the annotation, and waits until the operator has removed it. */
     private static void acceptRollback(KubernetesStore cart) {
         cart.kubectl().run("annotate", "kvs/cart", ANNOTATION + "=" + POD);
-        cart.await("removal of the annotation", resource -> !resource.at("/metadata/annotations")
-                .has(ANNOTATION));
+        cart.await(
+                "removal of the annotation",
+                resource -> !resource.at("/metadata/annotations").has(ANNOTATION));
     }
 }

@@ -268,9 +268,10 @@ class ThousandPodsIT {
         List<Pod> lost = pods(store, pod -> host.equals(pod.getSpec().getNodeName()));
         lost.forEach(pod -> store.pods().fail(SimulatedPods.name(pod)));
         client.nodes().withName(host).delete();
-        store.await("the pods of a lost host are gone", () -> uids(
-                        store, pod -> host.equals(pod.getSpec().getNodeName()))
-                .isEmpty());
+        store.await(
+                "the pods of a lost host are gone",
+                () -> uids(store, pod -> host.equals(pod.getSpec().getNodeName()))
+                        .isEmpty());
         lost.forEach(pod -> store.pods().recover(SimulatedPods.name(pod)));
         store.await(
                 "their " + lost.size() + " disks replaced",

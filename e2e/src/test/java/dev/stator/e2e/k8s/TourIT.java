@@ -39,8 +39,9 @@ class TourIT {
 
         // The tour's curl does not repeat a request that an overloaded node refuses.
         Output output = Eventually.byKubectl("requests that are not refused")
-                .until(() -> installed.machine().run(List.of("sh", "-c", script.toString())), result -> !result.out()
-                        .contains("stator.dev/problems/"));
+                .until(
+                        () -> installed.machine().run(List.of("sh", "-c", script.toString())),
+                        result -> !result.out().contains("stator.dev/problems/"));
 
         assertThat(commands).hasSizeBetween(5, 7);
         assertThat(output.orFail()).contains("cart").endsWith("milk");

@@ -61,10 +61,11 @@ final class WebhookProgram {
         } else {
             change(object, request.get("operation").asText().equals("CREATE"), sidecar);
             ArrayNode patch = JSON.createArrayNode();
-            object.retain("metadata", "spec").forEachEntry((field, value) -> patch.addObject()
-                    .put("op", "replace")
-                    .put("path", "/" + field)
-                    .set("value", value));
+            object.retain("metadata", "spec")
+                    .forEachEntry((field, value) -> patch.addObject()
+                            .put("op", "replace")
+                            .put("path", "/" + field)
+                            .set("value", value));
             response.put("allowed", true).put("patchType", "JSONPatch").put("patch", JSON.writeValueAsBytes(patch));
         }
         System.out.println(String.join(

@@ -102,15 +102,14 @@ final class PlannedWrite {
 
     /** Returns the versions that the write replaces. */
     private Set<Key.Version> addContext(Write.Context context) {
-        Optional<Kept> source =
-                switch (context) {
-                    case NONE -> Optional.empty();
-                    case FRESH -> Optional.of(Reads.compareKey(story, key));
-                    case OF_LAST_WRITE -> Story.pick(writes(), 0);
-                    case OF_EARLIER_WRITE -> Story.pick(writes(), 1);
-                    case OF_EARLIER_GET -> Story.pick(gets(), 1);
-                    case OF_FIRST_GET -> Story.pick(gets(), Integer.MAX_VALUE);
-                };
+        Optional<Kept> source = switch (context) {
+            case NONE -> Optional.empty();
+            case FRESH -> Optional.of(Reads.compareKey(story, key));
+            case OF_LAST_WRITE -> Story.pick(writes(), 0);
+            case OF_EARLIER_WRITE -> Story.pick(writes(), 1);
+            case OF_EARLIER_GET -> Story.pick(gets(), 1);
+            case OF_FIRST_GET -> Story.pick(gets(), Integer.MAX_VALUE);
+        };
         source.ifPresent(kept -> add("context", kept.answer().context(), "the context of " + kept.source()));
         return source.map(Kept::covered).orElseGet(before::everything);
     }

@@ -25,15 +25,13 @@ record RequestAtLimit(Limit limit, boolean isBeyond) implements Step {
         String absent = story.key("ü");
         String padding = "x".repeat(Limits.KEY_BYTES + excess - Json.bytes(absent));
         Request put = Request.of("put", absent).withBody("text/plain", "milk").with("ifMatch", "*");
-        Answer answer =
-                switch (limit) {
-                    case KEY_BYTES -> story.store.send(Request.of("get", absent + padding));
-                    case BATCH_OPERATIONS ->
-                        story.store.sendBatch(
-                                Collections.nCopies(Limits.BATCH_OPERATIONS + excess, Request.of("get", absent)));
-                    case SHORTEST_TTL -> story.store.send(put.with("ttl", (1 - excess) + "s"));
-                    case LONGEST_TTL -> story.store.send(put.with("ttl", (Limits.TTL_DAYS + excess) + "d"));
-                };
+        Answer answer = switch (limit) {
+            case KEY_BYTES -> story.store.send(Request.of("get", absent + padding));
+            case BATCH_OPERATIONS ->
+                story.store.sendBatch(Collections.nCopies(Limits.BATCH_OPERATIONS + excess, Request.of("get", absent)));
+            case SHORTEST_TTL -> story.store.send(put.with("ttl", (1 - excess) + "s"));
+            case LONGEST_TTL -> story.store.send(put.with("ttl", (Limits.TTL_DAYS + excess) + "d"));
+        };
         story.note("a request " + (isBeyond ? "beyond" : "at") + " the limit " + limit + " -> " + answer.summary());
         story.expect("The status", answer.status(), isBeyond ? limit.statusBeyond : limit.statusWithin);
     }

@@ -307,8 +307,8 @@ public final class HintBook {
         return !isLoaded
                 || shown.entrySet().stream()
                         .filter(partition -> partition.getValue().isAnyCounted())
-                        .anyMatch(
-                                partition -> !partition.getValue().neededFrom().isAfter(now)
+                        .anyMatch(partition ->
+                                !partition.getValue().neededFrom().isAfter(now)
                                         || view.ring().placement(partition.getKey()).writers().stream()
                                                         .filter(owner ->
                                                                 view.isReachable(owner) && view.isUsable(owner))

@@ -55,12 +55,11 @@ final class HintPass {
             if (next != partition) {
                 begin(next);
             }
-            Optional<List<Key>> keys =
-                    switch (scopes.apply(partition)) {
-                        case NONE -> Optional.of(List.of());
-                        case COUNTED -> book.countedKeys(partition);
-                        case ALL -> Optional.empty();
-                    };
+            Optional<List<Key>> keys = switch (scopes.apply(partition)) {
+                case NONE -> Optional.of(List.of());
+                case COUNTED -> book.countedKeys(partition);
+                case ALL -> Optional.empty();
+            };
             if (keys.isEmpty()) {
                 scan();
                 return true;

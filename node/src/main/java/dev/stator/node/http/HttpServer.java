@@ -178,9 +178,10 @@ public final class HttpServer {
         listener.close().sync();
         isClosing = true;
         for (Channel channel : connections) {
-            channel.eventLoop().execute(() -> channel.pipeline()
-                    .fireUserEventTriggered(Http2Ending.LEAVE)
-                    .fireUserEventTriggered(ExchangeHandler.CLOSE_GRACEFULLY));
+            channel.eventLoop()
+                    .execute(() -> channel.pipeline()
+                            .fireUserEventTriggered(Http2Ending.LEAVE)
+                            .fireUserEventTriggered(ExchangeHandler.CLOSE_GRACEFULLY));
         }
         connections.newCloseFuture().await(graceMillis, TimeUnit.MILLISECONDS);
         for (Channel channel : connections) {

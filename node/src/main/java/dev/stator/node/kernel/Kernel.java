@@ -220,9 +220,11 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         if (isQuarantined()) {
             on(target, () -> then.accept(new ReadOutcome.Unavailable(WriteOutcome.Why.NOT_READY)));
         } else {
-            on(target, () -> lostConnections
-                    .refusalOfRead(key.partition(partitions))
-                    .ifPresentOrElse(then, () -> target.shard().get(key, timeoutMillis, then)));
+            on(
+                    target,
+                    () -> lostConnections
+                            .refusalOfRead(key.partition(partitions))
+                            .ifPresentOrElse(then, () -> target.shard().get(key, timeoutMillis, then)));
         }
     }
 
@@ -237,8 +239,11 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
             ShardOnLoop target = shardOf(question.from().partition());
             on(target, () -> target.shard().keys(question, stretch -> on(home, () -> answer.accept(stretch))));
         };
-        on(home, () -> lostConnections.refusalOfRead(query.from().partition()).ifPresentOrElse(then, () -> home.shard()
-                .keys(query, timeoutMillis, all, then)));
+        on(
+                home,
+                () -> lostConnections
+                        .refusalOfRead(query.from().partition())
+                        .ifPresentOrElse(then, () -> home.shard().keys(query, timeoutMillis, all, then)));
     }
 
     @Override
@@ -248,9 +253,11 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
             on(target, () -> then.accept(new WriteOutcome.Rejected(WriteOutcome.Why.NOT_READY, 0, writeQuorum)));
         } else {
             Requester onLoop = new RequesterOnLoop(client, target.loop());
-            on(target, () -> lostConnections
-                    .refusalOfWrite(write.key().partition(partitions))
-                    .ifPresentOrElse(then, () -> target.shard().write(write, timeoutMillis, onLoop, then)));
+            on(
+                    target,
+                    () -> lostConnections
+                            .refusalOfWrite(write.key().partition(partitions))
+                            .ifPresentOrElse(then, () -> target.shard().write(write, timeoutMillis, onLoop, then)));
         }
     }
 

@@ -48,8 +48,11 @@ final class InboundLink extends LinkFrames {
             String clusterId = peer == null ? "" : peer.clusterId(); // the requests of no store are refused
             long number = body.varint();
             LinkProfile other = LinkCodec.readProfile(body);
-            inbox.serve(clusterId, other, LinkCodec.readRequest(reader.type(), body), reply -> ctx.executor()
-                    .execute(() -> {
+            inbox.serve(
+                    clusterId,
+                    other,
+                    LinkCodec.readRequest(reader.type(), body),
+                    reply -> ctx.executor().execute(() -> {
                         LinkCodec.write(
                                 reply, type -> writer.begin(type, nowMillis()).varint(number));
                         writer.writeTo(ctx.channel());

@@ -85,9 +85,11 @@ final class RocksStorage implements Storage {
 
     @Override
     public void scan(Table table, Span span, @Nullable Key after, PageLimit limit, Consumer<Scan> then) {
-        readFromDisk(engine::scan, then, Scan.Failed::new, () -> engine.database()
-                .scans()
-                .scan(Family.of(table), span, after, limit));
+        readFromDisk(
+                engine::scan,
+                then,
+                Scan.Failed::new,
+                () -> engine.database().scans().scan(Family.of(table), span, after, limit));
     }
 
     @Override
@@ -101,9 +103,11 @@ final class RocksStorage implements Storage {
 
     @Override
     public void readParts(Arc arc, Consumer<Leaves> then) {
-        readFromDisk(engine::scan, then, Leaves.Failed::new, () -> engine.database()
-                .scans()
-                .parts(arc));
+        readFromDisk(
+                engine::scan,
+                then,
+                Leaves.Failed::new,
+                () -> engine.database().scans().parts(arc));
     }
 
     @Override

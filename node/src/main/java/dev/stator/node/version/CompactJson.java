@@ -59,8 +59,9 @@ final class CompactJson {
         }
         SortedMap<String, List<String>> byName = new TreeMap<>();
         for (String object : objects) {
-            members(object).forEach((name, value) -> byName.computeIfAbsent(name, any -> new ArrayList<>(2))
-                    .add(value));
+            members(object)
+                    .forEach((name, value) -> byName.computeIfAbsent(name, any -> new ArrayList<>(2))
+                            .add(value));
         }
         SortedMap<String, String> result = new TreeMap<>();
         byName.forEach((name, ofName) -> result.put(name, union(ofName)));

@@ -103,18 +103,15 @@ final class ClientWriteCodec {
     }
 
     private static Operation operationOf(int code, VersionType type) {
-        Operation operation =
-                switch (code) {
-                    case PUT -> new Operation.Put(type.label());
-                    case DELETE -> new Operation.Delete();
-                    case PATCH ->
-                        type.role() == FieldRole.WHOLE_OBJECT
-                                ? new Operation.WholeObject()
-                                : new Operation.MergePatch(false);
-                    case RENEWING_PATCH -> new Operation.MergePatch(true);
-                    case TOUCH -> new Operation.Touch();
-                    default -> throw new MalformedBytesException("no write of code " + code);
-                };
+        Operation operation = switch (code) {
+            case PUT -> new Operation.Put(type.label());
+            case DELETE -> new Operation.Delete();
+            case PATCH ->
+                type.role() == FieldRole.WHOLE_OBJECT ? new Operation.WholeObject() : new Operation.MergePatch(false);
+            case RENEWING_PATCH -> new Operation.MergePatch(true);
+            case TOUCH -> new Operation.Touch();
+            default -> throw new MalformedBytesException("no write of code " + code);
+        };
         if (!operation.type().equals(type.withTtl(0))) {
             throw new MalformedBytesException("no write of code " + code + " has this content type");
         }

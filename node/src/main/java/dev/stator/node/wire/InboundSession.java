@@ -246,14 +246,15 @@ final class InboundSession extends ByteToMessageDecoder {
             return;
         }
         channel.config().setAutoRead(false); // the caller sends nothing before the welcome, so no message is lost
-        channel.deregister().addListener(left -> home.register(channel).addListener(arrived -> {
-            if (arrived.isSuccess()) {
-                welcome(ctx, hello);
-                channel.config().setAutoRead(true);
-            } else {
-                channel.close();
-            }
-        }));
+        channel.deregister()
+                .addListener(left -> home.register(channel).addListener(arrived -> {
+                    if (arrived.isSuccess()) {
+                        welcome(ctx, hello);
+                        channel.config().setAutoRead(true);
+                    } else {
+                        channel.close();
+                    }
+                }));
     }
 
     private void logRefusal(ChannelHandlerContext ctx, Optional<DiskId> diskId, Refusal refusal) {

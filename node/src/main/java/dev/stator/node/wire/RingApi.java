@@ -128,13 +128,14 @@ final class RingApi extends SimpleChannelInboundHandler<FullHttpRequest> {
                 .put("sealed", report.isSealed())
                 .put("hintsTotal", report.hintsTotal());
         ArrayNode transfers = json.putArray("transfers");
-        report.transfers().forEach(copy -> transfers
-                .addObject()
-                .put("partition", copy.partition())
-                .put("from", copy.from().toString())
-                .put("to", copy.to().toString())
-                .put("records", copy.records())
-                .put("bytes", copy.bytes()));
+        report.transfers()
+                .forEach(copy -> transfers
+                        .addObject()
+                        .put("partition", copy.partition())
+                        .put("from", copy.from().toString())
+                        .put("to", copy.to().toString())
+                        .put("records", copy.records())
+                        .put("bytes", copy.bytes()));
         return json;
     }
 

@@ -157,10 +157,12 @@ final class TestServers {
     }
 
     HttpClient client(HttpClient.Version version) {
-        return clients.computeIfAbsent(version, wanted -> HttpClient.newBuilder()
-                .version(wanted)
-                .sslContext(trust)
-                .build());
+        return clients.computeIfAbsent(
+                version,
+                wanted -> HttpClient.newBuilder()
+                        .version(wanted)
+                        .sslContext(trust)
+                        .build());
     }
 
     HttpRequest.Builder request(String path) {

@@ -59,8 +59,10 @@ class DiskStoriesTest {
         WriteOutcome outcome =
                 three.node("D").write(Story.on(new Condition(Condition.Test.NONE_MATCH, List.of()), put("v")));
 
-        assertThat(outcome).isInstanceOfSatisfying(WriteOutcome.Rejected.class, rejected -> assertThat(rejected.why())
-                .isEqualTo(Why.CONDITION_UNCHECKED));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        WriteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).isEqualTo(Why.CONDITION_UNCHECKED));
     }
 
     @Test

@@ -208,8 +208,9 @@ class FullOwnersStoriesTest {
         assertThat(((KeysOutcome.Page) story.node("A").list(KEYS)).incomplete().orElseThrow())
                 .contains("keys may be missing", "(A, B, C)", "(D, E, F)", "free disk space");
         assertThat(story.node("A").write(on(PRESENT, delete("d"))))
-                .isInstanceOfSatisfying(WriteOutcome.Rejected.class, rejected -> assertThat(rejected.why())
-                        .isEqualTo(WriteOutcome.Why.CONDITION_UNCHECKED));
+                .isInstanceOfSatisfying(
+                        WriteOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.why()).isEqualTo(WriteOutcome.Why.CONDITION_UNCHECKED));
     }
 
     @Test

@@ -374,8 +374,9 @@ class HandoffStoriesTest {
             story.node("A").written(put("v"));
             story.pass(20_000);
             assertThat(story.node("D").hintMark())
-                    .isInstanceOfSatisfying(Mark.Hint.class, mark -> assertThat(mark.isCounted())
-                            .isFalse());
+                    .isInstanceOfSatisfying(
+                            Mark.Hint.class,
+                            mark -> assertThat(mark.isCounted()).isFalse());
 
             away(gone.toArray(new String[0]));
             assertThat(story.node(gone.contains("A") ? "D" : "A")

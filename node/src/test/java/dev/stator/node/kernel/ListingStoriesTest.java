@@ -288,7 +288,8 @@ class ListingStoriesTest {
         story.node("1").see(story.ring(2, 2, List.of("1", "2", "3")));
         story.pass(1_000);
 
-        assertThat(outcomes).singleElement().satisfies(page -> assertThat(keys(page))
-                .containsExactly("milk"));
+        assertThat(outcomes)
+                .singleElement()
+                .satisfies(page -> assertThat(keys(page)).containsExactly("milk"));
     }
 }

@@ -96,8 +96,9 @@ class ManyHintsStoriesTest {
         story.pass(20_000);
 
         assertThat(fallback.hintBytes()).isZero();
-        assertThat(keys).allSatisfy(key -> assertThat(
-                        valuesOf(story.node("C").disk.record(Table.RECORDS, key).state()))
-                .containsExactly("v"));
+        assertThat(keys)
+                .allSatisfy(key -> assertThat(valuesOf(
+                                story.node("C").disk.record(Table.RECORDS, key).state()))
+                        .containsExactly("v"));
     }
 }

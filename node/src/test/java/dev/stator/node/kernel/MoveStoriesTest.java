@@ -102,9 +102,11 @@ class MoveStoriesTest {
         story.node("X").see(moved);
         story.pass(1_000);
 
-        assertThat(outcomes).singleElement().isInstanceOfSatisfying(ReadOutcome.Answer.class, answer -> assertThat(
-                        Story.valuesOf(answer.state()))
-                .containsExactly("v"));
+        assertThat(outcomes)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        ReadOutcome.Answer.class,
+                        answer -> assertThat(Story.valuesOf(answer.state())).containsExactly("v"));
     }
 
     @Test

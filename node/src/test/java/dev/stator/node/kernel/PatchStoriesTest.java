@@ -286,8 +286,9 @@ class PatchStoriesTest extends PatchStories {
         KeyState before = a.stored();
 
         assertThat(d.write(patch("{'more':1}")))
-                .isInstanceOfSatisfying(WriteOutcome.ObjectTooLarge.class, large -> assertThat(large.fields())
-                        .isEqualTo(1_001));
+                .isInstanceOfSatisfying(
+                        WriteOutcome.ObjectTooLarge.class,
+                        large -> assertThat(large.fields()).isEqualTo(1_001));
         assertThat(a.write(patch("{'f0':'" + "x".repeat(1_045_000) + "'}")))
                 .isInstanceOf(WriteOutcome.ObjectTooLarge.class);
         assertThat(a.stored()).isEqualTo(before);

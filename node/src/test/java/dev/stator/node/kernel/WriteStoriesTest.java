@@ -522,8 +522,10 @@ class WriteStoriesTest {
         four.pass(10_000);
 
         assertThat(four.node("A").stored().isAbsent()).isTrue();
-        assertThat(replies).singleElement().satisfies(reply -> assertThat(((Reply.Outcome) reply).outcome())
-                .isInstanceOf(WriteOutcome.Indeterminate.class));
+        assertThat(replies)
+                .singleElement()
+                .satisfies(reply ->
+                        assertThat(((Reply.Outcome) reply).outcome()).isInstanceOf(WriteOutcome.Indeterminate.class));
     }
 
     @Test

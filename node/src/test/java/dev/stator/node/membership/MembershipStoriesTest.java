@@ -217,9 +217,10 @@ class MembershipStoriesTest {
 
         assertThat(cluster.node(3).isSuperseded).isFalse();
         assertThat(cluster.node(3).bootCounter).as("counter on disk").isEqualTo(10);
-        assertThat(cluster.nodes()).allSatisfy(node -> assertThat(
-                        believed(node, cluster.node(3)).generation().counter())
-                .isEqualTo(10));
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(
+                                believed(node, cluster.node(3)).generation().counter())
+                        .isEqualTo(10));
     }
 
     @Test

@@ -46,11 +46,15 @@ class CorruptionTest {
             for (int i = 0; i < RECORDS; i++) {
                 Lookup intact = new Lookup.Found(record(i));
                 Lookup lookup = shard.lookup("k" + i);
-                assertThat(lookup).satisfiesAnyOf(l -> assertThat(l).isEqualTo(intact), l -> assertThat(l)
-                        .isInstanceOf(Lookup.NotInMemory.class));
+                assertThat(lookup)
+                        .satisfiesAnyOf(
+                                l -> assertThat(l).isEqualTo(intact),
+                                l -> assertThat(l).isInstanceOf(Lookup.NotInMemory.class));
                 Lookup read = shard.read("k" + i);
-                assertThat(read).satisfiesAnyOf(r -> assertThat(r).isEqualTo(intact), r -> assertThat(r)
-                        .isInstanceOf(Lookup.Failed.class));
+                assertThat(read)
+                        .satisfiesAnyOf(
+                                r -> assertThat(r).isEqualTo(intact),
+                                r -> assertThat(r).isInstanceOf(Lookup.Failed.class));
                 if (read instanceof Lookup.Failed failure) {
                     assertThat(failure.isDamaged()).as(failure.reason()).isTrue();
                     failed++;
@@ -105,8 +109,9 @@ class CorruptionTest {
                 assertThat(shard.read("unsynced")).isEqualTo(new Lookup.Found(StoredRecord.ABSENT));
                 shard.write("next", "bread").awaitSettled();
             });
-            open(store, shard -> assertThat(shard.read("next"))
-                    .isEqualTo(new Lookup.Found(TestRecords.record("bread"))));
+            open(
+                    store,
+                    shard -> assertThat(shard.read("next")).isEqualTo(new Lookup.Found(TestRecords.record("bread"))));
         }
     }
 
@@ -157,8 +162,9 @@ class CorruptionTest {
         }
         openEngine(path.resolve("newer"), engine -> newer[0] = engine.groupsAtStart());
 
-        openEngine(path.resolve("older"), engine -> assertThat(engine.groupsAtStart())
-                .isGreaterThan(newer[0]));
+        openEngine(
+                path.resolve("older"),
+                engine -> assertThat(engine.groupsAtStart()).isGreaterThan(newer[0]));
     }
 
     @Test

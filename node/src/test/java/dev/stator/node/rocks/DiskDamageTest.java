@@ -245,8 +245,9 @@ class DiskDamageTest extends OpenEngine {
     }
 
     private void assertEndsOnceAndNames(Path file) throws IOException {
-        assertThat(exits).isNotEmpty().allMatch(exit -> String.valueOf(exit.getMessage())
-                .contains("damaged"));
+        assertThat(exits)
+                .isNotEmpty()
+                .allMatch(exit -> String.valueOf(exit.getMessage()).contains("damaged"));
         close();
         byte[] before = Files.readAllBytes(file);
         for (int start = 0; start < 2; start++) {

@@ -184,8 +184,10 @@ class LostFilesTest {
 
         open(path, (directory, shard) -> shard.write("cart", "milk").awaitSettled());
 
-        open(path, (directory, shard) -> assertThat(shard.read("cart"))
-                .isEqualTo(new Lookup.Found(TestRecords.record("milk"))));
+        open(
+                path,
+                (directory, shard) ->
+                        assertThat(shard.read("cart")).isEqualTo(new Lookup.Found(TestRecords.record("milk"))));
         assertThat(path.resolve("first-start")).doesNotExist();
     }
 
@@ -198,9 +200,11 @@ class LostFilesTest {
                         .hasMessageContaining(inMessage)
                         .hasMessageContaining(WHAT_TO_DO);
             } else {
-                openEngine(copy, engine -> assertThat(engine.lost().orElse(""))
-                        .as(name)
-                        .contains("its disk is damaged", inMessage));
+                openEngine(
+                        copy,
+                        engine -> assertThat(engine.lost().orElse(""))
+                                .as(name)
+                                .contains("its disk is damaged", inMessage));
             }
             assertThat(contents())
                     .as("files after start %d without %s", start, name)

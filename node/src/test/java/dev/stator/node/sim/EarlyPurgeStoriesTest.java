@@ -100,8 +100,8 @@ class EarlyPurgeStoriesTest extends LinkStories {
         List<SimNode> others = store.remainingExcept(owners);
         send(store, CART, PUT, 2 * MINUTE, "v");
         List<Runnable> cutOnce = new ArrayList<>();
-        others.forEach(
-                from -> owners.forEach(to -> cutOnce.add(() -> store.network().cut(from, to))));
+        others.forEach(from ->
+                owners.forEach(to -> cutOnce.add(() -> store.network().cut(from, to))));
         owners.forEach(owner -> owner.fillDisk(0.97));
         regions.run(10);
         store.history().add(new Checker() {

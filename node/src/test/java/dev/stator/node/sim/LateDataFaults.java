@@ -123,8 +123,9 @@ final class LateDataFaults {
             isolate(cluster, chance, owner.node(), chance.between(SECONDS / 2, 3 * SECONDS));
         }
         if (chance.happens(0.2)) {
-            cluster.duringChaos(chance.between(0, 15 * SECONDS), () -> cluster.nodes()
-                    .forEach(node -> node.restart(true, chance.between(1, SECONDS))));
+            cluster.duringChaos(
+                    chance.between(0, 15 * SECONDS),
+                    () -> cluster.nodes().forEach(node -> node.restart(true, chance.between(1, SECONDS))));
         }
     }
 

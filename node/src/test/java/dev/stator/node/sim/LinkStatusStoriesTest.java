@@ -124,8 +124,9 @@ class LinkStatusStoriesTest extends LinkStories {
         eu.nodes().forEach(node -> node.restart(false, SECONDS));
         regions.run(3);
 
-        assertThat(Regions.seenBy(eu)).hasSize(3).allSatisfy(link -> assertThat(link.lagMillis())
-                .isBetween(98_000L, 108_000L));
+        assertThat(Regions.seenBy(eu))
+                .hasSize(3)
+                .allSatisfy(link -> assertThat(link.lagMillis()).isBetween(98_000L, 108_000L));
         awaitAllKeys(eu, us);
         regions.run(5);
         eu.nodes().forEach(node -> node.restart(false, SECONDS));

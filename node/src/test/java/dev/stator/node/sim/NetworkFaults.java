@@ -44,8 +44,9 @@ final class NetworkFaults {
     static void clog(SimCluster cluster, Chance chance) {
         onSomeLinks(cluster, chance, 0.3, (from, to) -> {
             cluster.network().clog(from, to);
-            cluster.after(chance.logarithmic(10 * MILLIS, 12 * SECONDS), () -> cluster.network()
-                    .unclog(from, to));
+            cluster.after(
+                    chance.logarithmic(10 * MILLIS, 12 * SECONDS),
+                    () -> cluster.network().unclog(from, to));
         });
     }
 
@@ -80,8 +81,9 @@ final class NetworkFaults {
         onSomeLinks(cluster, chance, 0.2, (from, to) -> {
             if (areClogged) {
                 cluster.network().clog(from, to);
-                cluster.after(chance.logarithmic(3 * SECONDS, 100 * SECONDS), () -> cluster.network()
-                        .unclog(from, to));
+                cluster.after(
+                        chance.logarithmic(3 * SECONDS, 100 * SECONDS),
+                        () -> cluster.network().unclog(from, to));
             } else {
                 delay(cluster, chance, from, to, chance.logarithmic(SECONDS, 20 * SECONDS));
             }

@@ -47,9 +47,13 @@ final class Returned implements Checker {
     @Override
     public void onEnd(Operation operation) {
         if (operation.outcome() instanceof WriteOutcome.Written && operation.write() != null) {
-            operation.write().request().context().ifPresent(context -> replacements
-                    .computeIfAbsent(operation.key(), any -> new ArrayList<>())
-                    .add(new Replacement(operation, context.dots())));
+            operation
+                    .write()
+                    .request()
+                    .context()
+                    .ifPresent(context -> replacements
+                            .computeIfAbsent(operation.key(), any -> new ArrayList<>())
+                            .add(new Replacement(operation, context.dots())));
         }
     }
 

@@ -174,9 +174,9 @@ final class SimNode {
         Swarm swarm = cluster.swarm();
         List<Kernel.ShardOnLoop> seats = new ArrayList<>();
         GatedNetwork gatedNetwork = new GatedNetwork();
-        Network outside = gatedNetwork.to(
-                network((to, message) -> cluster.network().send(this, to, message), to -> cluster.network()
-                        .roundTripMillis(this, to)));
+        Network outside = gatedNetwork.to(network(
+                (to, message) -> cluster.network().send(this, to, message),
+                to -> cluster.network().roundTripMillis(this, to)));
         Network inside = network(
                 (to, message) -> {
                     cluster.history().onQueue(this, message);

@@ -29,12 +29,11 @@ public final class Spelled {
     public static ClientWrite write(
             Key key, String type, byte[] bytes, String writeId, Optional<CausalContext> context, Condition condition) {
         VersionType parsed = StoredType.parse(type);
-        Operation operation =
-                switch (parsed.role()) {
-                    case MERGE_PATCH -> new Operation.MergePatch(false);
-                    case WHOLE_OBJECT -> new Operation.WholeObject();
-                    default -> new Operation.Put(parsed.label());
-                };
+        Operation operation = switch (parsed.role()) {
+            case MERGE_PATCH -> new Operation.MergePatch(false);
+            case WHOLE_OBJECT -> new Operation.WholeObject();
+            default -> new Operation.Put(parsed.label());
+        };
         return ClientWrite.of(key, operation, parsed.ttlMillis(), bytes, writeId, context, condition);
     }
 

@@ -153,8 +153,9 @@ final class MessageCodecTest {
         Reply.State read = (Reply.State)
                 MessageCodec.read(MessageCodec.typeOf(new Reply.State(new RequestId(1), state)), new ByteSource(bytes));
 
-        assertThat(read.state().live()).hasSize(1).noneMatch(version -> version.sibling()
-                .isIntact());
+        assertThat(read.state().live())
+                .hasSize(1)
+                .noneMatch(version -> version.sibling().isIntact());
         assertThat(state.live()).map(Version::sibling).allMatch(Sibling::isIntact);
     }
 

@@ -51,9 +51,10 @@ public final class PodNodes implements Nodes, AutoCloseable {
 
     @Override
     public SortedMap<String, NodeReport> reports(List<Address> nodes) {
-        List<Future<Optional<NodeReport>>> answers =
-                askEach(nodes, NEXT_QUESTION_MILLIS, node -> NodeAdmin.briefStatus(adminUrl(node))
-                        .flatMap(PodNodes::report));
+        List<Future<Optional<NodeReport>>> answers = askEach(
+                nodes,
+                NEXT_QUESTION_MILLIS,
+                node -> NodeAdmin.briefStatus(adminUrl(node)).flatMap(PodNodes::report));
         SortedMap<String, NodeReport> reports = new TreeMap<>();
         for (int i = 0; i < answers.size(); i++) {
             String name = nodes.get(i).name();

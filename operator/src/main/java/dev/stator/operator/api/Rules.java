@@ -175,9 +175,11 @@ final class Rules {
                 NAME,
                 (self, old) -> LABEL.matcher(name(self)).matches() && name(self).length() <= MAX_NAME);
         rules.put(NAME_ENDING, (self, old) -> !name(self).endsWith("-nodes"));
-        rules.put(NAME_AND_POOL, (self, old) -> pools(self.path("spec"))
-                .allMatch(
-                        pool -> name(self).length() + pool.path("name").asText().length() <= MAX_NAME_AND_POOL));
+        rules.put(
+                NAME_AND_POOL,
+                (self, old) -> pools(self.path("spec"))
+                        .allMatch(pool ->
+                                name(self).length() + pool.path("name").asText().length() <= MAX_NAME_AND_POOL));
 
         rules.put(
                 ENOUGH_NODES,
@@ -204,10 +206,11 @@ final class Rules {
                         self.path("writeQuorum").asLong() <= self.path("factor").asLong());
         rules.put(SIZE_POSITIVE, (self, old) -> amount(self).signum() > 0);
 
-        rules.put(HINTS_AMOUNT, (self, old) -> Amount.of(
-                        self.path("maxBytesPerNode").asText())
-                .filter(amount -> amount.signum() >= 0)
-                .isPresent());
+        rules.put(
+                HINTS_AMOUNT,
+                (self, old) -> Amount.of(self.path("maxBytesPerNode").asText())
+                        .filter(amount -> amount.signum() >= 0)
+                        .isPresent());
 
         rules.put(
                 BALANCER_FIELDS,
@@ -225,10 +228,12 @@ final class Rules {
         rules.put(SECRET_NAMED, (self, old) -> isOfType(self, "UserManaged") == self.has("secretName"));
         rules.put(ISSUER_NAMED, (self, old) -> isOfType(self, "CertManager") == self.has("issuerRef"));
 
-        rules.put(NODE_KEPT, (self, old) -> items(self.at("/patch/spec/containers"))
-                .filter(container -> container.path("name").asText().equals("node"))
-                .noneMatch(node ->
-                        Stream.of("command", "args", "image", "resources").anyMatch(node::has)));
+        rules.put(
+                NODE_KEPT,
+                (self, old) -> items(self.at("/patch/spec/containers"))
+                        .filter(container -> container.path("name").asText().equals("node"))
+                        .noneMatch(node -> Stream.of("command", "args", "image", "resources")
+                                .anyMatch(node::has)));
 
         rules.put(SCHEDULE, (self, old) -> self.path("schedule").asText().matches(SCHEDULE_PATTERN));
         rules.put(DESTINATION, (self, old) -> self.path("destination").asText().matches(BUCKET_PATTERN));

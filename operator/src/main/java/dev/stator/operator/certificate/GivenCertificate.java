@@ -47,12 +47,11 @@ public record GivenCertificate(List<X509Certificate> chain, PrivateKey key, List
 
     /** Returns whether the key belongs to the certificate. */
     public boolean isPair() {
-        String algorithm =
-                switch (key.getAlgorithm()) {
-                    case "EC" -> "SHA256withECDSA";
-                    case "RSA" -> "SHA256withRSA";
-                    default -> key.getAlgorithm(); // for EdDSA, key and signature have the same name
-                };
+        String algorithm = switch (key.getAlgorithm()) {
+            case "EC" -> "SHA256withECDSA";
+            case "RSA" -> "SHA256withRSA";
+            default -> key.getAlgorithm(); // for EdDSA, key and signature have the same name
+        };
         try {
             Signature signature = Signature.getInstance(algorithm);
             signature.initSign(key);

@@ -219,8 +219,9 @@ public final class StoreApi {
         client.resource(last).update();
         String patch = Serialization.asJson(
                 Map.of("metadata", commonPart(successor.getSpec().getTemplate().getMetadata())));
-        pods.stream().filter(pod -> isController(live, pod)).forEach(pod -> client.resource(pod)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        pods.stream()
+                .filter(pod -> isController(live, pod))
+                .forEach(pod -> client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     }
 
     /** Returns the entries whose keys {@code spec.commonMetadata} has, except those that tell the operator of a pod. */

@@ -113,9 +113,10 @@ record PoolDefaults(List<NodePool> pools) {
                 .addToRequests("cpu", CPU_REQUEST)
                 .addToRequests("memory", MEMORY)
                 .addToLimits("memory", MEMORY);
-        limit("cpu").ifPresent(most -> resources
-                .addToLimits("cpu", smaller(most, CPU_LIMIT))
-                .addToRequests("cpu", smaller(most, CPU_REQUEST)));
+        limit("cpu")
+                .ifPresent(most -> resources
+                        .addToLimits("cpu", smaller(most, CPU_LIMIT))
+                        .addToRequests("cpu", smaller(most, CPU_REQUEST)));
         limit(DISK)
                 .ifPresent(any -> resources.addToLimits(DISK, JobTemplate.TMP).addToRequests(DISK, JobTemplate.TMP));
         return resources.build();

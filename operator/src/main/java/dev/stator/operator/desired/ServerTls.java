@@ -71,7 +71,10 @@ public record ServerTls(
     public ServerTls with(
             KeyValueStore store, String name, Optional<Secret> secret, Optional<Hold> order, Instant now) {
         GivenSecret found = GivenSecret.of(store, name, secret, now);
-        return new ServerTls(names, openAddress, found.certificate(), trouble.or(() -> found.trouble()
-                .flatMap(why -> order.or(() -> Optional.of(why)))));
+        return new ServerTls(
+                names,
+                openAddress,
+                found.certificate(),
+                trouble.or(() -> found.trouble().flatMap(why -> order.or(() -> Optional.of(why)))));
     }
 }

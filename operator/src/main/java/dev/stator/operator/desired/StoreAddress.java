@@ -34,8 +34,10 @@ public record StoreAddress(String url, List<HostAlias> aliases, SecretVolumeSour
         int port = store.getSpec().service().port();
         List<X509Certificate> chain = certificates(secrets, names.tls(), "tls.crt");
         boolean isAuthorityKnown = chain.isEmpty()
-                || certificates(secrets, names.ca(), "ca.crt").stream().anyMatch(authority -> chain.stream()
-                        .anyMatch(link -> link.getIssuerX500Principal().equals(authority.getSubjectX500Principal())));
+                || certificates(secrets, names.ca(), "ca.crt").stream()
+                        .anyMatch(authority -> chain.stream()
+                                .anyMatch(link ->
+                                        link.getIssuerX500Principal().equals(authority.getSubjectX500Principal())));
         SecretVolumeSource trusted = new SecretVolumeSourceBuilder()
                 .withSecretName(isAuthorityKnown ? names.ca() : names.tls())
                 .addNewItem()

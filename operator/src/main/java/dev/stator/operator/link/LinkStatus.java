@@ -45,11 +45,12 @@ public final class LinkStatus {
             return status;
         }
         List<Link> links = new ArrayList<>();
-        Optional.ofNullable(store.getSpec().links()).ifPresent(spec -> spec.stores()
-                .forEach(entry -> links.add(
-                        state.belongsTo(store.getMetadata())
-                                ? link(entry, plan, notice)
-                                : linkOfCopy(entry, plan, store.getMetadata()))));
+        Optional.ofNullable(store.getSpec().links())
+                .ifPresent(spec -> spec.stores()
+                        .forEach(entry -> links.add(
+                                state.belongsTo(store.getMetadata())
+                                        ? link(entry, plan, notice)
+                                        : linkOfCopy(entry, plan, store.getMetadata()))));
         ConditionValue finding = trouble.map(ConditionValue::no).orElseGet(() -> finding(links, plan));
         for (LinkState.Store other : state.stores()) {
             if (other.isRemoved()) {

@@ -67,7 +67,9 @@ class CrdTest {
         List<String> rules = new ArrayList<>();
 
         everyField(
-                "", Schema.ofKeyValueStore(), (path, schema) -> schema.rules().forEach(rule -> {
+                "",
+                Schema.ofKeyValueStore(),
+                (path, schema) -> schema.rules().forEach(rule -> {
                     Rules.of(rule.cel());
                     rules.add(rule.cel());
                 }));

@@ -43,8 +43,9 @@ class RulesTest {
 
     @TestFactory
     Stream<DynamicTest> textAndPredicateOfARuleAgree() {
-        return PLACES.entrySet().stream().flatMap(place -> place.getValue().rules().stream()
-                .map(rule -> DynamicTest.dynamicTest(rule.cel(), () -> compare(place.getKey(), rule.cel()))));
+        return PLACES.entrySet().stream()
+                .flatMap(place -> place.getValue().rules().stream()
+                        .map(rule -> DynamicTest.dynamicTest(rule.cel(), () -> compare(place.getKey(), rule.cel()))));
     }
 
     private void compare(String place, String cel) throws CelValidationException, CelEvaluationException {

@@ -56,8 +56,9 @@ class StoreApiTest {
 
         assertConflict(() -> api.record(new RingDocument(head("cart-ring-1"), List.of()), read));
         assertConflict(() -> api.record(new RingDocument(head("cart-ring-1"), List.of()), Optional.empty()));
-        assertThat(api.ringHead()).hasValueSatisfying(head -> assertThat(RingDocument.partsOf(head))
-                .containsExactly("cart-ring-0"));
+        assertThat(api.ringHead())
+                .hasValueSatisfying(
+                        head -> assertThat(RingDocument.partsOf(head)).containsExactly("cart-ring-0"));
     }
 
     @Test
@@ -102,8 +103,10 @@ class StoreApiTest {
     }
 
     private static void assertConflict(org.assertj.core.api.ThrowableAssert.ThrowingCallable write) {
-        assertThatThrownBy(write).isInstanceOfSatisfying(KubernetesClientException.class, e -> assertThat(e.getCode())
-                .isEqualTo(409));
+        assertThatThrownBy(write)
+                .isInstanceOfSatisfying(
+                        KubernetesClientException.class,
+                        e -> assertThat(e.getCode()).isEqualTo(409));
     }
 
     private List<String> configMaps() {

@@ -125,8 +125,10 @@ final class Controllers {
         for (Class<? extends HasMetadata> kind : KINDS) {
             for (HasMetadata object : api.all(kind)) {
                 HasMetadata copy = Serialization.clone(object);
-                boolean wasOwned = copy.getMetadata().getOwnerReferences().removeIf(owner -> owner.getUid()
-                        .equals(store.getMetadata().getUid()));
+                boolean wasOwned = copy.getMetadata()
+                        .getOwnerReferences()
+                        .removeIf(owner ->
+                                owner.getUid().equals(store.getMetadata().getUid()));
                 if (wasOwned) {
                     client.resource(copy).update();
                 }

@@ -193,9 +193,12 @@ public final class FakeCluster implements AutoCloseable {
 
     /** Lets no volume grow, so that a larger size needs a new StatefulSet. */
     public void forbidGrowth() {
-        client.storage().v1().storageClasses().withName("standard").edit(standard -> standard.edit()
-                .withAllowVolumeExpansion(false)
-                .build());
+        client.storage()
+                .v1()
+                .storageClasses()
+                .withName("standard")
+                .edit(standard ->
+                        standard.edit().withAllowVolumeExpansion(false).build());
     }
 
     /** Returns the writes of one pass of a new operator, as methods and paths. */

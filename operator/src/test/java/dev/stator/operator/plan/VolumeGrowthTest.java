@@ -50,8 +50,9 @@ class VolumeGrowthTest {
         assertThat(growth.growths()).isEmpty();
         assertThat(growth.growing()).containsExactly("data-cart-std-0");
         assertThat(growth.isAtRest()).isFalse();
-        assertThat(growth.hold()).hasValueSatisfying(hold -> assertThat(hold.message())
-                .contains("data-cart-std-1: ControllerResizeError: no space left"));
+        assertThat(growth.hold())
+                .hasValueSatisfying(hold ->
+                        assertThat(hold.message()).contains("data-cart-std-1: ControllerResizeError: no space left"));
     }
 
     @Test

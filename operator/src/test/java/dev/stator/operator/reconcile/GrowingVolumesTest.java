@@ -120,10 +120,14 @@ class GrowingVolumesTest {
 
     @Test
     void volumesOfAClassThatOnlySaysThatTheyCanGrowAreStuckAfterSomeMinutes() {
-        cluster.api().storage().v1().storageClasses().withName("standard").edit(standard -> new StorageClassBuilder(
-                        standard)
-                .withProvisioner("kubernetes.io/no-provisioner")
-                .build());
+        cluster.api()
+                .storage()
+                .v1()
+                .storageClasses()
+                .withName("standard")
+                .edit(standard -> new StorageClassBuilder(standard)
+                        .withProvisioner("kubernetes.io/no-provisioner")
+                        .build());
         cluster.applyAndRest(LARGER);
         assertThat(cluster.condition("Progressing")).startsWith("True");
 

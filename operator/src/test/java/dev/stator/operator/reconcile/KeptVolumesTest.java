@@ -38,8 +38,10 @@ class KeptVolumesTest {
         assertThat(cluster.condition("Ready")).isEqualTo("True Serving");
         assertThat(cluster.events()).contains("Normal VolumesAdopted");
         assertThat(cluster.nodes().rings().keySet()).as("disks").isEqualTo(before.keySet());
-        cluster.nodes().rings().forEach((disk, ring) -> assertThat(ring.placements())
-                .isEqualTo(Objects.requireNonNull(before.get(disk)).placements()));
+        cluster.nodes()
+                .rings()
+                .forEach((disk, ring) -> assertThat(ring.placements())
+                        .isEqualTo(Objects.requireNonNull(before.get(disk)).placements()));
     }
 
     @Test

@@ -64,11 +64,13 @@ class ReconcilePassTest {
     @Test
     void scalingOfAStatefulSetIsUndoneWithAWord() {
         cluster.applyAndRest(CART);
-        cluster.api().resource(statefulSet()).edit(set -> new StatefulSetBuilder(set)
-                .editSpec()
-                .withReplicas(5)
-                .endSpec()
-                .build());
+        cluster.api()
+                .resource(statefulSet())
+                .edit(set -> new StatefulSetBuilder(set)
+                        .editSpec()
+                        .withReplicas(5)
+                        .endSpec()
+                        .build());
 
         cluster.applyAndRest(CART);
 

@@ -281,15 +281,19 @@ class RestartTest {
 
     /** Restarts the pods as {@code kubectl rollout restart statefulset/cart-std} does. */
     private void restartByKubectl(String time) {
-        cluster.api().apps().statefulSets().withName("cart-std").edit(set -> new StatefulSetBuilder(set)
-                .editSpec()
-                .editTemplate()
-                .editMetadata()
-                .addToAnnotations("kubectl.kubernetes.io/restartedAt", time)
-                .endMetadata()
-                .endTemplate()
-                .endSpec()
-                .build());
+        cluster.api()
+                .apps()
+                .statefulSets()
+                .withName("cart-std")
+                .edit(set -> new StatefulSetBuilder(set)
+                        .editSpec()
+                        .editTemplate()
+                        .editMetadata()
+                        .addToAnnotations("kubectl.kubernetes.io/restartedAt", time)
+                        .endMetadata()
+                        .endTemplate()
+                        .endSpec()
+                        .build());
     }
 
     private List<Pod> pods() {

@@ -37,10 +37,11 @@ class RestoredObjectsTest {
         assertThat(cluster.lives()).isEqualTo(lives).hasSize(3);
         assertThat(cluster.epoch()).isEqualTo(1);
         String uid = cluster.store().getMetadata().getUid();
-        assertThat(ownObjects()).hasSize(10).allSatisfy(object -> assertThat(
-                        object.getMetadata().getOwnerReferences())
-                .as(object.getMetadata().getName())
-                .anyMatch(owner -> owner.getUid().equals(uid) && owner.getController()));
+        assertThat(ownObjects())
+                .hasSize(10)
+                .allSatisfy(object -> assertThat(object.getMetadata().getOwnerReferences())
+                        .as(object.getMetadata().getName())
+                        .anyMatch(owner -> owner.getUid().equals(uid) && owner.getController()));
     }
 
     @Test

@@ -101,12 +101,11 @@ class TakenNamesTest {
     }
 
     private static GenericKubernetesResource foreign(String apiVersion, String kind, String name) {
-        Map<String, Object> spec =
-                switch (kind) {
-                    case "StatefulSet" -> Map.of("replicas", 0, "template", Map.of());
-                    case "PersistentVolumeClaim" -> Map.of("resources", Map.of("requests", Map.of("storage", "1Gi")));
-                    default -> Map.of();
-                };
+        Map<String, Object> spec = switch (kind) {
+            case "StatefulSet" -> Map.of("replicas", 0, "template", Map.of());
+            case "PersistentVolumeClaim" -> Map.of("resources", Map.of("requests", Map.of("storage", "1Gi")));
+            default -> Map.of();
+        };
         return new GenericKubernetesResourceBuilder()
                 .withApiVersion(apiVersion)
                 .withKind(kind)

@@ -81,9 +81,11 @@ class UsersCertificateTest {
                                 Duration.ofDays(1),
                                 NOW.minus(Duration.ofDays(2)))));
         mistakes.put("NameMissing", () -> give("mine", issue("orders.shop.svc", 90)));
-        mistakes.put("CertificateUnreadable", () -> cluster.api()
-                .resource(secret("mine", Map.of("tls.crt", "nothing", "tls.key", good.keyPem())))
-                .createOr(existing -> existing.update()));
+        mistakes.put(
+                "CertificateUnreadable",
+                () -> cluster.api()
+                        .resource(secret("mine", Map.of("tls.crt", "nothing", "tls.key", good.keyPem())))
+                        .createOr(existing -> existing.update()));
         mistakes.forEach((reason, mistake) -> {
             mistake.run();
             cluster.rest();

@@ -276,9 +276,10 @@ class WebhooksTest {
 
         cluster.applyAndRest(CART.replace("replicas: 3", "replicas: 4, storage: {metadata: {annotations: {a: b}}}"));
 
-        assertThat(cluster.all(PersistentVolumeClaim.class)).hasSize(4).allSatisfy(claim -> assertThat(
-                        claim.getMetadata().getAnnotations())
-                .containsEntry("a", "b"));
+        assertThat(cluster.all(PersistentVolumeClaim.class))
+                .hasSize(4)
+                .allSatisfy(claim ->
+                        assertThat(claim.getMetadata().getAnnotations()).containsEntry("a", "b"));
         assertThat(cluster.lives()).allMatch(uid -> uid.endsWith("-1"));
     }
 

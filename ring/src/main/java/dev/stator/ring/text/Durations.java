@@ -16,14 +16,13 @@ public final class Durations {
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        long unitMillis =
-                switch (matcher.group(2)) {
-                    case "ms" -> 1;
-                    case "s" -> 1_000;
-                    case "m" -> 60_000;
-                    case "h" -> 3_600_000;
-                    default -> 86_400_000;
-                };
+        long unitMillis = switch (matcher.group(2)) {
+            case "ms" -> 1;
+            case "s" -> 1_000;
+            case "m" -> 60_000;
+            case "h" -> 3_600_000;
+            default -> 86_400_000;
+        };
         return Optional.of(Duration.ofMillis((long) (Double.parseDouble(matcher.group(1)) * unitMillis))); // saturates
     }
 }

@@ -109,9 +109,10 @@ class PlacementPlannerTest {
         Plan plan = initial(3, 64, nodes.split(" "));
 
         List<WeightedDisk> disks = nodes(nodes.split(" "));
-        assertThat(plan.table()).allSatisfy(owners -> assertThat(owners)
-                .extracting(owner -> disks.get((int) owner.low()).zone())
-                .doesNotHaveDuplicates());
+        assertThat(plan.table())
+                .allSatisfy(owners -> assertThat(owners)
+                        .extracting(owner -> disks.get((int) owner.low()).zone())
+                        .doesNotHaveDuplicates());
     }
 
     @Test

@@ -40,9 +40,11 @@ final class Rules {
             least.put(zone.getKey(), Math.min(weights(zone.getValue()).size(), height - 1));
             most.put(zone.getKey(), Math.min(weights(zone.getValue()).size(), height));
         }
-        double level = bisect((double) request.factor() * partitions, at -> zones.entrySet().stream()
-                .mapToDouble(zone -> clamp(zone.getKey(), held(zone.getValue(), at)))
-                .sum());
+        double level = bisect(
+                (double) request.factor() * partitions,
+                at -> zones.entrySet().stream()
+                        .mapToDouble(zone -> clamp(zone.getKey(), held(zone.getValue(), at)))
+                        .sum());
         zones.forEach((zone, disks) -> {
             double own = bisect(clamp(zone, held(disks, level)), at -> held(disks, at));
             Map<String, Integer> weights = weights(disks);

@@ -66,9 +66,10 @@ final class AwsHttpClient implements SdkHttpClient {
                 .useEnvironmentVariableValues(false)
                 .useSystemPropertyValues(proxy.isEmpty());
         proxy.ifPresent(through -> route.endpoint(through.url()));
-        proxy.filter(through -> !through.user().isEmpty()).ifPresent(through -> route.username(through.user())
-                .password(through.password())
-                .preemptiveBasicAuthenticationEnabled(true));
+        proxy.filter(through -> !through.user().isEmpty())
+                .ifPresent(through -> route.username(through.user())
+                        .password(through.password())
+                        .preemptiveBasicAuthenticationEnabled(true));
         Apache5HttpClient.Builder http =
                 Apache5HttpClient.builder().connectionTimeout(CONNECT_TIMEOUT).proxyConfiguration(route.build());
         trusted.ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));

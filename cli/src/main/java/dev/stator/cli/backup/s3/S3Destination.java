@@ -87,12 +87,15 @@ public final class S3Destination implements Destination {
 
     @Override
     public List<String> folders() throws IOException {
-        return call("list", "", () -> pages(address.prefix())
-                .flatMap(page -> page.commonPrefixes().stream())
-                .map(CommonPrefix::prefix)
-                .map(key -> key.substring(address.prefix().length(), key.length() - 1))
-                .filter(name -> !name.isEmpty())
-                .toList());
+        return call(
+                "list",
+                "",
+                () -> pages(address.prefix())
+                        .flatMap(page -> page.commonPrefixes().stream())
+                        .map(CommonPrefix::prefix)
+                        .map(key -> key.substring(address.prefix().length(), key.length() - 1))
+                        .filter(name -> !name.isEmpty())
+                        .toList());
     }
 
     @Override

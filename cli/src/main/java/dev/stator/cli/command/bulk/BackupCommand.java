@@ -240,17 +240,19 @@ public final class BackupCommand extends Subcommand {
 
     private static ObjectNode json(Summary backup) {
         ObjectNode line = JSON.createObjectNode().put("name", backup.name()).put("state", state(backup));
-        backup.header().ifPresent(header -> line.put("store", header.store())
-                .put("clusterId", header.clusterId())
-                .put("owner", header.owner())
-                .put("began", backup.began().toString())
-                .put("kind", header.kind()));
+        backup.header()
+                .ifPresent(header -> line.put("store", header.store())
+                        .put("clusterId", header.clusterId())
+                        .put("owner", header.owner())
+                        .put("began", backup.began().toString())
+                        .put("kind", header.kind()));
         backup.header().flatMap(Header::base).ifPresent(base -> line.put("base", base.name()));
-        backup.contents().ifPresent(all -> line.put("ended", backup.ended().toString())
-                .put("keys", all.keys())
-                .put("bytes", all.bytes())
-                .put("parts", all.parts())
-                .put("copiedKeys", all.copiedKeys()));
+        backup.contents()
+                .ifPresent(all -> line.put("ended", backup.ended().toString())
+                        .put("keys", all.keys())
+                        .put("bytes", all.bytes())
+                        .put("parts", all.parts())
+                        .put("copiedKeys", all.copiedKeys()));
         backup.problem().or(backup::flaw).ifPresent(fault -> line.put("damage", fault));
         backup.warnings().forEach(reason -> line.withArray("warnings").add(reason));
         return line;

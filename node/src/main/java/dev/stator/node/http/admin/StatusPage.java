@@ -112,14 +112,13 @@ record StatusPage(NodeStatus now, Path data, String version) {
     }
 
     static LinkReport report(LinkSeen link, int ownedPartitions) {
-        LinkReport.State state =
-                switch (link.state()) {
-                    case IN_STEP -> LinkReport.State.InStep;
-                    case CATCHING_UP -> LinkReport.State.CatchingUp;
-                    case UNREACHABLE -> LinkReport.State.Unreachable;
-                    case REFUSED -> LinkReport.State.Refused;
-                    case PAUSED -> LinkReport.State.Paused;
-                };
+        LinkReport.State state = switch (link.state()) {
+            case IN_STEP -> LinkReport.State.InStep;
+            case CATCHING_UP -> LinkReport.State.CatchingUp;
+            case UNREACHABLE -> LinkReport.State.Unreachable;
+            case REFUSED -> LinkReport.State.Refused;
+            case PAUSED -> LinkReport.State.Paused;
+        };
         return new LinkReport(
                 link.store().name(),
                 link.store().clusterId(),

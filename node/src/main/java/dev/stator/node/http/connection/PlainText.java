@@ -21,10 +21,11 @@ public final class PlainText {
                 .response(false);
         StringBuilder head =
                 new StringBuilder("HTTP/1.1 ").append(response.status()).append("\r\nconnection: close\r\n");
-        response.headers().forEach(header -> head.append(header.getKey())
-                .append(": ")
-                .append(header.getValue())
-                .append("\r\n"));
+        response.headers()
+                .forEach(header -> head.append(header.getKey())
+                        .append(": ")
+                        .append(header.getValue())
+                        .append("\r\n"));
         ByteBuf bytes = Unpooled.copiedBuffer(head.append("\r\n"), StandardCharsets.ISO_8859_1);
         tls.writeAndFlush(Unpooled.wrappedBuffer(bytes, response.content()));
     }

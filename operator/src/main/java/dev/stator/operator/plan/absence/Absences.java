@@ -311,8 +311,8 @@ public final class Absences {
 
     private List<String> nearestToImpairedFirst() {
         Map<String, Location> places = new HashMap<>();
-        members.forEach(
-                (node, member) -> places.put(node, Location.of(seen.zones().getOrDefault(node, member.zone()))));
+        members.forEach((node, member) ->
+                places.put(node, Location.of(seen.zones().getOrDefault(node, member.zone()))));
         Set<Location> hosts = impaired.keySet().stream()
                 .flatMap(node -> Stream.ofNullable(places.get(node)))
                 .collect(Collectors.toSet());

@@ -89,9 +89,10 @@ public sealed interface RollbackDecision {
     private static SortedMap<String, Optional<DiskId>> nodes(Observed seen) {
         SortedMap<String, Optional<DiskId>> nodes = new TreeMap<>();
         seen.pods().keySet().forEach(name -> nodes.put(name, Optional.empty()));
-        seen.knownRing().ifPresent(ring -> ring.members().values().stream()
-                .filter(member -> member.state() != Member.State.LEFT)
-                .forEach(member -> nodes.put(member.name(), Optional.of(member.id()))));
+        seen.knownRing()
+                .ifPresent(ring -> ring.members().values().stream()
+                        .filter(member -> member.state() != Member.State.LEFT)
+                        .forEach(member -> nodes.put(member.name(), Optional.of(member.id()))));
         seen.reports().forEach((name, report) -> nodes.put(name, Optional.of(report.diskId())));
         return nodes;
     }

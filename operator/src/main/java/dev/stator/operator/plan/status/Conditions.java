@@ -223,9 +223,10 @@ public final class Conditions {
     private Optional<ConditionValue> otherStorageClass() {
         Map<String, String> wanted = new HashMap<>();
         for (NodePool pool : store.getSpec().nodePools()) {
-            Optional.ofNullable(pool.storage().storageClassName()).ifPresent(name -> store.nodes().stream()
-                    .filter(slot -> slot.pool().equals(pool.name()))
-                    .forEach(slot -> wanted.put(slot.name(), name)));
+            Optional.ofNullable(pool.storage().storageClassName())
+                    .ifPresent(name -> store.nodes().stream()
+                            .filter(slot -> slot.pool().equals(pool.name()))
+                            .forEach(slot -> wanted.put(slot.name(), name)));
         }
         List<String> others = seen.volumes().stream()
                 .filter(volume -> wanted.containsKey(volume.node())

@@ -27,10 +27,11 @@ final class QuarantinedNodes {
     static Optional<Hold> hold(KeyValueStore store, Observed seen, Absences absences) {
         List<String> nodes = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        seen.reports().forEach((name, report) -> report.quarantine().ifPresent(why -> {
-            nodes.add(name);
-            reasons.add(name + " is quarantined and serves no requests: " + why);
-        }));
+        seen.reports()
+                .forEach((name, report) -> report.quarantine().ifPresent(why -> {
+                    nodes.add(name);
+                    reasons.add(name + " is quarantined and serves no requests: " + why);
+                }));
         if (nodes.isEmpty()) {
             return Optional.empty();
         }

@@ -42,8 +42,9 @@ class RollbackDecisionTest {
                 .containsExactlyElementsOf(List.of(accepted.split(" ")).stream()
                         .map(ordinal -> "cart-std-" + ordinal)
                         .toList());
-        assertThat(accept.disks()).allSatisfy((name, store) -> assertThat(store)
-                .isEqualTo(Scene.diskOf(Integer.parseInt(name.substring(name.length() - 1)))));
+        assertThat(accept.disks())
+                .allSatisfy((name, store) ->
+                        assertThat(store).isEqualTo(Scene.diskOf(Integer.parseInt(name.substring(name.length() - 1)))));
         assertThat(accept.passedOver()).isEmpty();
     }
 
