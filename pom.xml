@@ -24,35 +24,35 @@
     <!-- The version of Stator. The build copies it to the chart, and ./release leaves out -SNAPSHOT. -->
     <revision>0.1.0-SNAPSHOT</revision>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <aws.version>2.59.7</aws.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <aws.version>2.61.10</aws.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <commons-codec.version>1.22.0</commons-codec.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <fabric8.version>7.9.0</fabric8.version> <!-- keeps the major version that the operator SDK is built with -->
     <helm.version>0.0.21</helm.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.0</jackson.version> <!-- the newest one for which all of its modules exist -->
-    <jqwik.version>1.9.3</jqwik.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jackson.version>2.23.1</jackson.version> <!-- the newest one for which all of its modules exist -->
+    <jqwik.version>1.9.3</jqwik.version> <!-- Version 1.10 adds a usage clause, and prints it among the results of tests. -->
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.12.12</nullaway.version>
-    <openapi-validator.version>2.46.1</openapi-validator.version> <!-- Version 3 needs Java 21. -->
+    <nullaway.version>0.14.4</nullaway.version>
+    <openapi-validator.version>3.0.0</openapi-validator.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
 
     <!-- What container images start from: a Java 25 runtime. docker://NAME is an image of the local Docker. -->
     <image.base>eclipse-temurin:25-jre</image.base>
@@ -79,7 +79,8 @@
     <test.compiler>1</test.compiler> <!-- 1 compiles quickly, 4 compiles well: for runs of many minutes -->
     <test.length>-Dtest.quick=true</test.length> <!-- how many seeds and rounds tests run -->
     <test.leaks>disabled</test.leaks>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} -Dio.netty.leakDetection.level=${test.leaks} -Dio.netty.leakDetection.targetRecords=0</test.jvm>
+    <test.common>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} --enable-native-access=ALL-UNNAMED</test.common>
+    <test.jvm>-Xmx1g ${test.common} --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=${test.leaks} -Dio.netty.leakDetection.targetRecords=0</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -114,7 +115,7 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-engine</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
-      <dependency><groupId>com.atlassian.oai</groupId><artifactId>swagger-request-validator-core</artifactId><version>${openapi-validator.version}</version></dependency>
+      <dependency><groupId>com.atlassian.oai</groupId><artifactId>openapi-request-validator-core</artifactId><version>${openapi-validator.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-k3s</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
@@ -131,15 +132,15 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.26.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration><archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive></configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
           <configuration>
@@ -152,7 +153,7 @@
         </plugin>
         <!-- Sources, and with -Plint Javadoc, of the modules that other projects depend on. -->
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version>
           <executions><execution><id>sources</id><phase>verify</phase><goals><goal>jar-no-fork</goal></goals></execution></executions>
         </plugin>
         <plugin>
@@ -165,14 +166,14 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.5</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler}</argLine>
+            <argLine>${test.common}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
         <plugin>
-          <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
+          <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.4</version>
           <executions>
             <execution><id>image</id><phase>${image.phase}</phase><goals><goal>buildTar</goal></goals></execution>
           </executions>
@@ -214,15 +215,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -231,7 +232,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>${maven.compiler.release}</release>
           <showWarnings>true</showWarnings>
@@ -251,7 +252,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.5</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm} ${test.length}</argLine>
           <skipTests>${skipUTs}</skipTests>
@@ -266,7 +267,7 @@
         <!-- An installed POM must name its parent's version, which other projects cannot take from ${revision}. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>

@@ -12,9 +12,8 @@ updates:
   # The adapter is compiled against the oldest Spring Boot that it supports.
   - dependency-name: "org.springframework*"
     update-types: ["version-update:semver-major", "version-update:semver-minor"]
-  # Later versions of these need Java 21.
-  - {dependency-name: "com.google.errorprone:*", versions: ["[2.43,)"]}
-  - {dependency-name: "com.atlassian.oai:*", update-types: ["version-update:semver-major"]}
+  # Version 1.10 adds a usage clause, and prints it among the results of tests.
+  - {dependency-name: "net.jqwik:*", versions: ["[1.10,)"]}
   # It keeps the major version that the operator SDK is built with.
   - {dependency-name: "io.fabric8:*", update-types: ["version-update:semver-major"]}
 - package-ecosystem: npm

@@ -38,7 +38,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler} ${test.length}</argLine>
+          <argLine>${test.common} ${test.length}</argLine>
           <runOrder>alphabetical</runOrder> <!-- dev.stator.KubernetesIT comes first: it takes longest -->
           <excludes>
             <exclude>**/k8s/*</exclude> <!-- KubernetesIT runs these classes, and -Dit.test=StoreIT runs one by itself -->

@@ -31,7 +31,7 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_hotspot</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.atlassian.oai</groupId><artifactId>swagger-request-validator-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.atlassian.oai</groupId><artifactId>openapi-request-validator-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.stator</groupId><artifactId>stator-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

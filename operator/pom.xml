@@ -11,7 +11,7 @@
   <name>Stator operator</name>
   <description>The resource types of stator.dev/v1alpha1, and the operator that makes stores of them.</description>
   <properties>
-    <cel.version>0.14.0</cel.version>
+    <cel.version>0.15.0</cel.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <maven.test.skip>false</maven.test.skip>
     <josdk.version>5.5.0</josdk.version>

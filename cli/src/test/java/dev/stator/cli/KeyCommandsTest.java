@@ -64,7 +64,7 @@ class KeyCommandsTest {
         Called.with(store.called("delete", key)).prints("");
         for (String word : new String[] {key, "@@x", "@", "'x'", "\"x\"", "${env:HOME}", "%s", " x ", "-5", "a=b"}) {
             Called.with(store.called("put", "key", word)).prints("");
-            assertThat(store.asked().get(store.asked().size() - 1).body()).isEqualTo(word);
+            assertThat(store.asked().getLast().body()).isEqualTo(word);
         }
 
         assertThat(store.asked().get(0).path()).endsWith("team1").startsWith("/v1/keys/%40/");

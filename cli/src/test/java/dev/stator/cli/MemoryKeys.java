@@ -123,14 +123,14 @@ final class MemoryKeys implements HttpHandler {
 
     /** @param ttl such as 5000ms, or empty */
     synchronized MemoryKeys with(String key, String value, String ttl) {
-        keys.computeIfAbsent(key, unused -> new ArrayList<>())
+        keys.computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(new Version(++writes, "text/plain", value.getBytes(StandardCharsets.UTF_8), now, ttl));
         return this;
     }
 
     /** Adds the version with which an import begins to write the siblings of a key. */
     synchronized void withMarkOfImport(String key) {
-        keys.computeIfAbsent(key, unused -> new ArrayList<>())
+        keys.computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(new Version(++writes, "text/plain;stator-import=incomplete", new byte[1], now, ""));
     }
 
@@ -259,7 +259,7 @@ final class MemoryKeys implements HttpHandler {
             List<Integer> seen = Stream.of((context.isEmpty() ? "" + writes : context).split(",", -1))
                     .map(Integer::valueOf)
                     .toList();
-            List<Version> versions = keys.computeIfAbsent(key, unused -> new ArrayList<>());
+            List<Version> versions = keys.computeIfAbsent(key, _ -> new ArrayList<>());
             versions.removeIf(version -> version.number() <= seen.get(0) || seen.contains(version.number()));
             versions.add(new Version(
                     ++writes, header(exchange, "Content-Type"), value, now, header(exchange, "Stator-Ttl")));

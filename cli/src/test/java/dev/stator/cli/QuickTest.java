@@ -244,13 +244,13 @@ class QuickTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.8.0_392, 8", "11.0.2, 11", "16, 16"})
+    @CsvSource({"1.8.0_392, 8", "21.0.2, 21", "24, 24"})
     void anOldJavaIsRefused(String version, String name) throws Exception {
         Files.writeString(directory.resolve("java/release"), "IMPLEMENTOR=\"X\"\nJAVA_VERSION=\"" + version + "\"\n");
 
         stator("status")
                 .isError(1)
-                .says("needs Java 17 or newer, and " + directory.toRealPath() + "/java/bin/java is Java " + name);
+                .says("needs Java 25 or newer, and " + directory.toRealPath() + "/java/bin/java is Java " + name);
     }
 
     @Test

@@ -375,7 +375,7 @@ final class Batcher {
                     tried.clear();
                     isTimed = false;
                 }
-                var unused = calls.clock().pause(calls.loop(), this::enqueue, again.delayNanos());
+                var _ = calls.clock().pause(calls.loop(), this::enqueue, again.delayNanos());
             } else {
                 end(verdict);
             }

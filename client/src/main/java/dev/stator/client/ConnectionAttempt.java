@@ -151,7 +151,7 @@ final class ConnectionAttempt {
 
     private void succeeded(Channel channel, Exchange exchange) {
         if (isOver) {
-            var unused = channel.close();
+            var _ = channel.close();
             return;
         }
         tried.remove(channel);
@@ -160,7 +160,7 @@ final class ConnectionAttempt {
     }
 
     private void failed(Channel channel, Throwable cause) {
-        var unused = channel.close();
+        var _ = channel.close();
         if (!tried.remove(channel) || isOver) { // a failed connection reports a failed handshake, too
             return;
         }

@@ -66,7 +66,7 @@ public final class Credentials {
         }
         List<String> all = new ArrayList<>();
         headers.forEach((name, value) -> Collections.addAll(all, name, valueOf(name, value)));
-        return all;
+        return List.copyOf(all);
     }
 
     private static String valueOf(String name, Supplier<String> supplier) {

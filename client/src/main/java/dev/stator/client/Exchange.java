@@ -48,7 +48,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
             throw new IllegalStateException("a request is under way on " + connection.channel());
         }
         listener = newListener;
-        var unused = connection.writeAndFlush(request).addListener(written -> {
+        var _ = connection.writeAndFlush(request).addListener(written -> {
             if (!written.isSuccess()) {
                 close(connection);
             }
@@ -172,6 +172,6 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Closes the connection. {@link #channelInactive} follows and informs the listener. */
     private static void close(ChannelHandlerContext connection) {
-        var unused = connection.close();
+        var _ = connection.close();
     }
 }

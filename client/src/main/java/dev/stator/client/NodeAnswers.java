@@ -127,7 +127,7 @@ final class NodeAnswers {
         try (JsonParser json = Results.JSON.getFactory().createParser(bytes, offset, length)) {
             Set<String> names = new HashSet<>();
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                return names;
+                return Set.of();
             }
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                 names.add(name);

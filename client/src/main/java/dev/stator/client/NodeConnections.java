@@ -107,7 +107,7 @@ final class NodeConnections {
     /** Closes the connections that no request has used after this time. */
     void closeIdleSince(long nanos) {
         while (!idle.isEmpty() && idle.getFirst().sinceNanos() - nanos <= 0) {
-            var unused = idle.removeFirst().connection().channel().close();
+            var _ = idle.removeFirst().connection().channel().close();
         }
     }
 
@@ -124,7 +124,7 @@ final class NodeConnections {
         }
         if (!hasJustGrown) {
             hasJustGrown = true;
-            var unused = setup.loop().schedule(this::growAgain, GROWTH_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = setup.loop().schedule(this::growAgain, GROWTH_MILLIS, TimeUnit.MILLISECONDS);
             connect();
         } else if (open.isEmpty() && connecting.isEmpty()) {
             connect();
@@ -163,7 +163,7 @@ final class NodeConnections {
             lastAddress = remote.getAddress();
         }
         open.add(channel);
-        var unused = channel.closeFuture().addListener(closed -> {
+        var _ = channel.closeFuture().addListener(closed -> {
             open.remove(channel);
             idle.removeIf(one -> one.connection().channel() == channel);
             if (needsConnection()) { // a node may close a connection after its answer

@@ -92,7 +92,7 @@ final class Nodes {
     void avoid(Address node) {
         if (!isClosed && !routing.isAvoided(node)) {
             routing.avoid(node);
-            var unused = setup.clock()
+            var _ = setup.clock()
                     .schedule(loop, () -> routing.stopAvoiding(node), TimeUnit.SECONDS.toNanos(AVOID_SECONDS));
         }
     }
@@ -160,7 +160,7 @@ final class Nodes {
             return;
         }
         Runnable probe = () -> probe(node, Math.min(PROBE_MILLIS_MAX, 2 * millis));
-        var unused = setup.clock().schedule(loop, probe, TimeUnit.MILLISECONDS.toNanos(millis));
+        var _ = setup.clock().schedule(loop, probe, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     private void probe(Address node, long nextMillis) {

@@ -41,7 +41,7 @@ final class RingFetch {
             last = Optional.empty(); // nodes of older releases refuse an ETag with 400
             Optional<RingView> ring =
                     Optional.of(answer).filter(page -> page.status() == 200).map(page -> RingView.parse(page.text()));
-            last = ring.filter(any -> answer.has("etag")).map(known -> new Tagged(known, answer.header("etag")));
+            last = ring.filter(_ -> answer.has("etag")).map(known -> new Tagged(known, answer.header("etag")));
             return ring;
         } catch (IllegalArgumentException e) {
             return Optional.empty();

@@ -321,7 +321,7 @@ public final class StatorClient implements AutoCloseable {
             names.close();
             callbackThreads.spread();
         });
-        var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
     Query write(HttpMethod method, Key key, WriteOptions options, byte[] value) {

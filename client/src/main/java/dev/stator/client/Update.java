@@ -42,17 +42,17 @@ record Update(
 
     /** Returns the put that follows a read that has not failed. Runs the caller's functions. */
     private Put after(ReadResult read) {
-        if (read instanceof ReadResult.Found found) {
-            return put(Optional.of(found.value()), found.contentType(), found.context());
-        } else if (read instanceof ReadResult.Siblings siblings) {
-            List<byte[]> values =
-                    siblings.versions().stream().map(Sibling::value).toList();
-            byte[] merged = Objects.requireNonNull(merge.apply(values), "merge has returned null");
-            return put(Optional.of(merged), siblings.versions().get(0).contentType(), siblings.context());
-        } else if (read instanceof ReadResult.NotFound missing) {
-            return put(Optional.empty(), "", missing.context());
-        }
-        throw new IllegalStateException("no put follows " + read);
+        return switch (read) {
+            case ReadResult.Found found -> put(Optional.of(found.value()), found.contentType(), found.context());
+            case ReadResult.Siblings siblings -> {
+                List<byte[]> values =
+                        siblings.versions().stream().map(Sibling::value).toList();
+                byte[] merged = Objects.requireNonNull(merge.apply(values), "merge has returned null");
+                yield put(Optional.of(merged), siblings.versions().get(0).contentType(), siblings.context());
+            }
+            case ReadResult.NotFound missing -> put(Optional.empty(), "", missing.context());
+            case ReadResult.Failed _ -> throw new IllegalStateException("no put follows " + read);
+        };
     }
 
     private Put put(Optional<byte[]> value, String contentType, Context context) {

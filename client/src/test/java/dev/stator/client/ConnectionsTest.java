@@ -208,8 +208,8 @@ class ConnectionsTest {
                 .isInstanceOfSatisfying(
                         ReadResult.Failed.class,
                         failed -> assertThat(failed.reason())
-                                .contains(
-                                        "its certificate is not trusted: No subject alternative DNS name matching other.example"));
+                                .contains("its certificate is not trusted: No subject alternative DNS name"
+                                        + " matching other.example"));
         assertThat(node.all()).isEmpty();
         assertThat(client(loopback, new Address("localhost", port)).get(KEY))
                 .as("the same server under a name of its certificate")

@@ -55,7 +55,7 @@ final class ManualClock extends ClientClock {
                     timer.task().run();
                 }
             };
-            var unused = timer.loop().submit(unlessCancelled).sync();
+            var _ = timer.loop().submit(unlessCancelled).sync();
         }
     }
 

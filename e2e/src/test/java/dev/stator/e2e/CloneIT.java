@@ -140,7 +140,7 @@ class CloneIT {
             }
         }
         Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of(command.get(command.size() - 1)))) {
+        try (Reader reader = Files.newBufferedReader(Path.of(command.getLast()))) {
             properties.load(reader);
         }
         properties.setProperty("data", copy.toString());

@@ -73,7 +73,7 @@ final class ExpiringKeys {
     void change(StatorClient client, Release release) {
         for (int i = 0; i < 2; i++) {
             deleted.add(live.remove(0));
-            assertWritten(client.delete(deleted.get(deleted.size() - 1), WriteOptions.PLAIN));
+            assertWritten(client.delete(deleted.getLast(), WriteOptions.PLAIN));
         }
         if (release.hasPatches()) {
             assertWritten(client.patch(live.get(0), "{\"jam\":null}"));

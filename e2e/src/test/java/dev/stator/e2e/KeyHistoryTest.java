@@ -146,7 +146,7 @@ class KeyHistoryTest {
         put("a", NOT_APPLIED);
         assertThat(history.falseRefusals()).isEmpty();
 
-        var unused = read("a");
+        var _ = read("a");
 
         assertThat(history.falseRefusals()).singleElement().asString().contains("put a", "NOT_DONE");
     }

@@ -60,7 +60,7 @@ abstract class S3TransferCases extends S3Commands {
         try (StatorClient client = cluster.client()) {
             CompletableFuture<Void> writes = CompletableFuture.runAsync(() -> {
                 for (int i = 0; isWriting.get(); i++) {
-                    var unused = client.put(Key.of("meanwhile/" + i % 100), new byte[10])
+                    var _ = client.put(Key.of("meanwhile/" + i % 100), new byte[10])
                             .join();
                     LockSupport.parkNanos(WRITE_PAUSE_NANOS);
                 }

@@ -81,7 +81,7 @@ class SlowNodeIT {
         }
 
         assertThat(atLast).isEmpty();
-        assertThat(noticed.get(noticed.size() - 1).p99Millis())
+        assertThat(noticed.getLast().p99Millis())
                 .as("last p99 in ms with the slow node")
                 .isLessThanOrEqualTo(P99_RATIO_MAX * before.p99Millis());
         List<Tally> all = new ArrayList<>(noticed);

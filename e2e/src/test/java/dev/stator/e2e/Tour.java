@@ -65,7 +65,7 @@ final class Tour {
             if (line.startsWith("$ ")) {
                 steps.add(new Step(line.substring(2), new ArrayList<>()));
             } else {
-                steps.get(steps.size() - 1).output().add(line);
+                steps.getLast().output().add(line);
             }
         }
         return steps;

@@ -19,7 +19,7 @@ final class TunnelProxy implements AutoCloseable {
 
     TunnelProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
-        var unused = threads.submit(() -> {
+        var _ = threads.submit(() -> {
             while (true) {
                 Socket client = listener.accept();
                 var unusedTunnel = threads.submit(() -> serve(client));
@@ -51,7 +51,7 @@ final class TunnelProxy implements AutoCloseable {
             try (Socket server = new Socket(InetAddress.getLoopbackAddress(), targetPort)) {
                 tunnels.incrementAndGet();
                 answer(client, "200 OK");
-                var unused = threads.submit(() -> server.getInputStream().transferTo(client.getOutputStream()));
+                var _ = threads.submit(() -> server.getInputStream().transferTo(client.getOutputStream()));
                 return client.getInputStream().transferTo(server.getOutputStream());
             }
         }

@@ -140,14 +140,13 @@ final class StoredObjects implements SessionObjects, AutoCloseable {
 
     /** Returns the reason of a result that may mean that the store is down. A store with full disks still reads. */
     private static Optional<String> outageIn(Object result) {
-        if (result instanceof ReadResult.Failed failed) {
-            return Optional.of(failed.reason());
-        } else if (result instanceof WriteResult.NotApplied failed && failed.status() != DISK_FULL) {
-            return Optional.of(failed.reason());
-        } else if (result instanceof WriteResult.Unknown failed) {
-            return Optional.of(failed.reason());
-        }
-        return result instanceof StatorClient.Nothing nothing ? Optional.of(nothing.reason()) : Optional.empty();
+        return switch (result) {
+            case ReadResult.Failed failed -> Optional.of(failed.reason());
+            case WriteResult.NotApplied failed when failed.status() != DISK_FULL -> Optional.of(failed.reason());
+            case WriteResult.Unknown failed -> Optional.of(failed.reason());
+            case StatorClient.Nothing nothing -> Optional.of(nothing.reason());
+            default -> Optional.empty();
+        };
     }
 
     private static Optional<ObjectNode> fieldsOf(ReadResult result) {

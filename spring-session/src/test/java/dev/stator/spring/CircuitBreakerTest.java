@@ -60,7 +60,7 @@ class CircuitBreakerTest {
 
     private CompletableFuture<Boolean> probe() {
         probes.add(new CompletableFuture<>());
-        return probes.get(probes.size() - 1);
+        return probes.getLast();
     }
 
     private void pass(Duration time) {

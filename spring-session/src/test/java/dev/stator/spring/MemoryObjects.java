@@ -104,7 +104,7 @@ final class MemoryObjects implements SessionObjects {
     }
 
     private Map<String, Field> live(String name) {
-        Map<String, Field> object = objects.computeIfAbsent(name, absent -> new HashMap<>());
+        Map<String, Field> object = objects.computeIfAbsent(name, _ -> new HashMap<>());
         object.values().removeIf(field -> !field.expires().isAfter(now));
         return object;
     }

@@ -146,7 +146,7 @@ class RequestSessionsFilterTest {
     }
 
     private void dispatch(Consumer<HttpServletRequest> handler) throws ServletException, IOException {
-        filter().doFilter(request, response, (handled, unused) -> handler.accept((HttpServletRequest) handled));
+        filter().doFilter(request, response, (handled, _) -> handler.accept((HttpServletRequest) handled));
     }
 
     private SessionRepositoryFilter<?> filter() {

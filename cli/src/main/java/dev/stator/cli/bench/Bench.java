@@ -131,7 +131,7 @@ public final class Bench {
         long told = System.nanoTime();
         for (int i = 0; i < plan.records() && failedInARow.get() <= plan.concurrency(); i++) {
             free.acquire();
-            var unused = client.put(BenchKeys.of(i), values[i % values.length]).whenComplete((result, failure) -> {
+            var _ = client.put(BenchKeys.of(i), values[i % values.length]).whenComplete((result, failure) -> {
                 if (result instanceof WriteResult.Written) {
                     failedInARow.set(0);
                 } else {

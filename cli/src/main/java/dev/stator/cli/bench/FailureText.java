@@ -11,18 +11,15 @@ final class FailureText {
     static String of(@Nullable Object result, @Nullable Throwable failure) {
         if (failure != null) {
             return failure.getMessage() == null ? failure.toString() : failure.getMessage();
-        } else if (result instanceof WriteResult.Refused refused) {
-            return worded(refused.status(), refused.reason());
-        } else if (result instanceof WriteResult.NotApplied not) {
-            return worded(not.status(), not.reason());
-        } else if (result instanceof WriteResult.Unknown unknown) {
-            return worded(unknown.status(), unknown.reason());
-        } else if (result instanceof WriteResult.ConditionFalse condition) {
-            return condition.reason();
-        } else if (result instanceof ReadResult.Failed failed) {
-            return worded(failed.status(), failed.reason());
         }
-        throw new IllegalStateException("no mishap: " + result);
+        return switch (result) {
+            case WriteResult.Refused refused -> worded(refused.status(), refused.reason());
+            case WriteResult.NotApplied not -> worded(not.status(), not.reason());
+            case WriteResult.Unknown unknown -> worded(unknown.status(), unknown.reason());
+            case WriteResult.ConditionFalse condition -> condition.reason();
+            case ReadResult.Failed failed -> worded(failed.status(), failed.reason());
+            case null, default -> throw new IllegalStateException("not a failure: " + result);
+        };
     }
 
     /** @param status the HTTP status, or 0 without an answer */

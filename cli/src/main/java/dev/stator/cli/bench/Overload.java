@@ -100,19 +100,18 @@ public final class Overload {
             return;
         }
         long begin = System.nanoTime();
-        var unused = client.put(BenchKeys.of(random.nextInt(plan.records())), value)
-                .whenComplete((result, failure) -> {
-                    if (result instanceof WriteResult.Written) {
-                        good.incrementAndGet();
-                        latencies.recordValue(Math.min(System.nanoTime() - begin, TimeUnit.MINUTES.toNanos(1)));
-                        next(random);
-                    } else {
-                        failed.incrementAndGet();
-                        lastError = FailureText.of(result, failure);
-                        int pause = ThreadLocalRandom.current().nextInt(FAILED_PAUSE_MILLIS);
-                        pause(random, pause);
-                    }
-                });
+        var _ = client.put(BenchKeys.of(random.nextInt(plan.records())), value).whenComplete((result, failure) -> {
+            if (result instanceof WriteResult.Written) {
+                good.incrementAndGet();
+                latencies.recordValue(Math.min(System.nanoTime() - begin, TimeUnit.MINUTES.toNanos(1)));
+                next(random);
+            } else {
+                failed.incrementAndGet();
+                lastError = FailureText.of(result, failure);
+                int pause = ThreadLocalRandom.current().nextInt(FAILED_PAUSE_MILLIS);
+                pause(random, pause);
+            }
+        });
     }
 
     private void pause(SplittableRandom random, int millis) {

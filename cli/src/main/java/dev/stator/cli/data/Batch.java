@@ -77,7 +77,7 @@ final class Batch {
     }
 
     private void begin(Work work, int share) {
-        var unused = work.begin().get().whenComplete((result, failure) -> {
+        var _ = work.begin().get().whenComplete((result, failure) -> {
             end(work.place(), failure == null ? result : new KeyResult.Unavailable(failure.toString()));
             room.release(share);
         });

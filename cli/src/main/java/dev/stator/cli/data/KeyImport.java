@@ -120,10 +120,10 @@ final class KeyImport {
     /** Puts the versions from this index on, and then the newest, which replaces the mark even if it has expired. */
     private CompletableFuture<KeyResult> putFrom(int index, Context seen, Context ofNewest) {
         if (index < versions.size()) {
-            return putUnlessExpired(versions.get(index), seen, any -> putFrom(index + 1, seen, ofNewest));
+            return putUnlessExpired(versions.get(index), seen, _ -> putFrom(index + 1, seen, ofNewest));
         }
         CompletableFuture<KeyResult> written = CompletableFuture.completedFuture(KeyResult.Done.WRITTEN);
-        return lastToExpire().isExpired(clock.instant()) ? written : put(versions.get(0), ofNewest, any -> written);
+        return lastToExpire().isExpired(clock.instant()) ? written : put(versions.get(0), ofNewest, _ -> written);
     }
 
     /** A version may expire while other keys or versions are written. */

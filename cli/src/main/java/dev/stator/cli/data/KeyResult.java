@@ -25,19 +25,16 @@ sealed interface KeyResult {
 
     /** @param done the result of a write that was done */
     static KeyResult of(WriteResult result, Done done) {
-        if (result instanceof WriteResult.Written) {
-            return done;
-        } else if (result instanceof WriteResult.Refused refused) {
-            boolean takesNoPatch = refused.status() == 405 || refused.status() == 409;
-            return takesNoPatch ? new Refused(refused.reason()) : ofFailure(refused.status(), refused.reason());
-        } else if (result instanceof WriteResult.ConditionFalse condition) {
-            return new Refused(condition.reason());
-        } else if (result instanceof WriteResult.NotApplied not) {
-            return new Unavailable(not.reason());
-        } else if (result instanceof WriteResult.Unknown unknown) {
-            return new Unavailable(unknown.reason());
-        }
-        throw new IllegalStateException("no such result: " + result);
+        return switch (result) {
+            case WriteResult.Written _ -> done;
+            case WriteResult.Refused refused -> {
+                boolean takesNoPatch = refused.status() == 405 || refused.status() == 409;
+                yield takesNoPatch ? new Refused(refused.reason()) : ofFailure(refused.status(), refused.reason());
+            }
+            case WriteResult.ConditionFalse condition -> new Refused(condition.reason());
+            case WriteResult.NotApplied not -> new Unavailable(not.reason());
+            case WriteResult.Unknown unknown -> new Unavailable(unknown.reason());
+        };
     }
 
     /** @param status of a failed request; 0 without an answer */

@@ -72,11 +72,11 @@ final class ObjectParts {
                 }
                 continue;
             }
-            if (bytes > room || packed.get(packed.size() - 1).size() == FIELDS_MAX) {
+            if (bytes > room || packed.getLast().size() == FIELDS_MAX) {
                 packed.add(new LinkedHashMap<>());
                 room = BYTES_MAX;
             }
-            packed.get(packed.size() - 1).put(member.getKey(), member.getValue());
+            packed.getLast().put(member.getKey(), member.getValue());
             room -= bytes;
         }
         parts.addAll(packed);

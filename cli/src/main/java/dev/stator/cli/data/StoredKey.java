@@ -24,19 +24,21 @@ record StoredKey(List<Version> versions, Context context, boolean knowsKinds) {
     /** Reads the result of a get; empty if it failed. */
     static Optional<StoredKey> of(DetailedRead read) {
         ReadResult result = read.result();
-        if (result instanceof ReadResult.Found found) {
-            Optional<Instant> modified = found.lastModified().flatMap(Times::parse);
-            Optional<Instant> expires = found.expires().flatMap(Times::parse);
-            Version version = new Version(found.value(), found.contentType(), modified, expires);
-            return Optional.of(of(List.of(version), read.kinds(), found.context()));
-        } else if (result instanceof ReadResult.Siblings siblings) {
-            List<Version> versions =
-                    siblings.versions().stream().map(StoredKey::version).toList();
-            return Optional.of(of(versions, read.kinds(), siblings.context()));
-        } else if (result instanceof ReadResult.NotFound missing) {
-            return Optional.of(new StoredKey(List.of(), missing.context(), true));
-        }
-        return Optional.empty();
+        return switch (result) {
+            case ReadResult.Found found -> {
+                Optional<Instant> modified = found.lastModified().flatMap(Times::parse);
+                Optional<Instant> expires = found.expires().flatMap(Times::parse);
+                Version version = new Version(found.value(), found.contentType(), modified, expires);
+                yield Optional.of(of(List.of(version), read.kinds(), found.context()));
+            }
+            case ReadResult.Siblings siblings -> {
+                List<Version> versions =
+                        siblings.versions().stream().map(StoredKey::version).toList();
+                yield Optional.of(of(versions, read.kinds(), siblings.context()));
+            }
+            case ReadResult.NotFound missing -> Optional.of(new StoredKey(List.of(), missing.context(), true));
+            case ReadResult.Failed _ -> Optional.empty();
+        };
     }
 
     private static StoredKey of(List<Version> plain, List<DetailedRead.Kind> kinds, Context context) {

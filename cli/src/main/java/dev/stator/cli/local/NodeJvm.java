@@ -39,7 +39,7 @@ final class NodeJvm {
                 "-Xss512k",
                 "-Xshare:auto",
                 "--enable-native-access=ALL-UNNAMED",
-                "-Dsun.misc.unsafe.memory.access=allow")); // as in the image, whose flag for it Java 17 refuses
+                "--sun-misc-unsafe-memory-access=allow"));
         command.addAll((isAmongMany ? NodeCollector.LOCAL_AMONG_MANY : NodeCollector.LOCAL).options(userOptions));
         command.addAll(NodeJavaOptions.COMMON);
         command.addAll(program.javaOptions(program.nodeJars(), "node.jsa"));

@@ -352,7 +352,7 @@ final class NodeProcesses {
                     .lines()
                     .filter(line -> !line.startsWith("\t"))
                     .toList();
-            return lines.isEmpty() ? "nothing" : lines.get(lines.size() - 1).strip();
+            return lines.isEmpty() ? "nothing" : lines.getLast().strip();
         } catch (IOException e) {
             return "nothing (" + e.getMessage() + ")";
         }

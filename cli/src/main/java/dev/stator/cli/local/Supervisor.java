@@ -226,7 +226,7 @@ final class Supervisor {
     }
 
     static Duration restartPause(int earlyDeaths) {
-        Duration pause = RESTART_PAUSE_MIN.multipliedBy(1L << Math.min(10, Math.max(0, earlyDeaths - 1)));
+        Duration pause = RESTART_PAUSE_MIN.multipliedBy(1L << Math.clamp(earlyDeaths - 1, 0, 10));
         return pause.compareTo(RESTART_PAUSE_MAX) < 0 ? pause : RESTART_PAUSE_MAX;
     }
 }

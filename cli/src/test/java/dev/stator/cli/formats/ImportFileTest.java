@@ -276,7 +276,7 @@ class ImportFileTest {
                 """;
 
         try (ImportFile file = ImportFile.open(
-                new ByteArrayInputStream(lines.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(any -> {}))) {
+                new ByteArrayInputStream(lines.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(_ -> {}))) {
             Line.Entry cart = (Line.Entry) file.next().orElseThrow();
             assertThat(cart.versions()).extracting(Version::contentType).containsExactly("text/plain", Version.BYTES);
             assertThat(cart.versions().get(0).modified()).contains(Instant.parse("2026-01-01T00:00:00.5Z"));
@@ -333,7 +333,7 @@ class ImportFileTest {
                 + java.util.Base64.getEncoder().encodeToString(value) + "\"}]}";
 
         try (ImportFile file = ImportFile.open(
-                new ByteArrayInputStream(line.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(any -> {}))) {
+                new ByteArrayInputStream(line.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(_ -> {}))) {
             Line.Entry entry = (Line.Entry) file.next().orElseThrow();
             assertThat(entry.versions().get(0).value()).hasSize(value.length);
         }
@@ -359,7 +359,7 @@ class ImportFileTest {
 
     private static List<String> read(InputStream bytes, ImportFile.Format format) throws IOException {
         List<String> read = new ArrayList<>();
-        try (ImportFile file = ImportFile.open(bytes, format, 1, new Warnings(any -> {}))) {
+        try (ImportFile file = ImportFile.open(bytes, format, 1, new Warnings(_ -> {}))) {
             for (Optional<Line> line = file.next(); line.isPresent(); line = file.next()) {
                 if (line.get() instanceof Line.Entry entry) {
                     byte[] value = entry.versions().get(0).value();

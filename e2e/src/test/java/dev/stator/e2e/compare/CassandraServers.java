@@ -186,8 +186,10 @@ final class CassandraServers implements Servers {
         for (int node = 1; node <= NODES; node++) {
             String log = Files.readString(file(node, ".log"), StandardCharsets.ISO_8859_1);
             if (pid(node).isEmpty()) {
-                throw new JobFailure("node " + node + " of " + spec.name() + " has ended, and needs Java 17. Its log "
-                        + file(node, ".log") + " ends with:\n" + log.substring(Math.max(0, log.length() - 1000)));
+                throw new JobFailure(
+                        "node " + node + " of " + spec.name() + " has ended. Cassandra needs Java 17: name its"
+                                + " home by --system " + spec.name() + ":java=DIR. The log " + file(node, ".log")
+                                + " ends with:\n" + log.substring(Math.max(0, log.length() - 1000)));
             }
             if (!log.contains("Starting listening for CQL clients")) {
                 return Optional.of("node " + node + " does not serve yet");

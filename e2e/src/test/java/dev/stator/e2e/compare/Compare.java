@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "A system is NAME[:KEY=VALUE,...]. It is Cassandra if its name begins with 'cassandra', else Stator.",
+            "Cassandra needs Java 17, which 'java' names.",
             "  heap=800m  java=JAVA_HOME  options='-Xmn200m -Xss1m'    for the JVMs of the nodes",
             "  memory=1g                                               a node's limit with its page cache; needs root",
             "  checkout=DIR  durability=Fsync  conflicts=Siblings      for Stator; by default this checkout,",
@@ -58,7 +59,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 done, 1 failed, 2 called wrongly.",
             "",
             "Examples:",
-            "  e2e/compare --rate 33%%",
+            "  e2e/compare --system cassandra:java=/path/to/jdk-17 --system stator --rate 33%%",
             "  e2e/compare --system old:checkout=../old,durability=Fsync --system new:durability=Fsync",
             "  e2e/compare --system small:memory=768m,heap=307m --workloads writes --rate 33%%",
             "  e2e/compare --dir /tmp/compare --keep --restart stator",

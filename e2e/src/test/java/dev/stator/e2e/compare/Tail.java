@@ -29,8 +29,8 @@ record Tail(Interval turn, List<Interval> requests, List<Event> events) {
                 .sorted(Comparator.comparingLong(Interval::beginMicros))
                 .toList()) {
             Stall stall = new Stall(next, 1, next.micros());
-            if (!stalls.isEmpty() && stalls.get(stalls.size() - 1).time().overlaps(next)) {
-                Stall last = stalls.remove(stalls.size() - 1);
+            if (!stalls.isEmpty() && stalls.getLast().time().overlaps(next)) {
+                Stall last = stalls.removeLast();
                 stall = new Stall(
                         last.time().joined(next),
                         last.requests() + 1,

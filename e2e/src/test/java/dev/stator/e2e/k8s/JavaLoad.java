@@ -47,7 +47,7 @@ final class JavaLoad {
     void stopAndAssertNothingFailed() {
         kubectl.run("exec", "java", "--", "touch", "/tmp/stop");
         List<String> lines = await("ended");
-        System.out.println("measured: the Java client has " + lines.get(lines.size() - 1));
+        System.out.println("measured: the Java client has " + lines.getLast());
 
         assertThat(linesOf(lines, "lost")).isEmpty();
         assertThat(linesOf(lines, "failed")).isEmpty();

@@ -109,7 +109,7 @@ final class SimulatedPods implements AutoCloseable {
     }
 
     private void repeat(Runnable task) {
-        var unused = threads.scheduleWithFixedDelay(
+        var _ = threads.scheduleWithFixedDelay(
                 () -> {
                     try {
                         task.run();

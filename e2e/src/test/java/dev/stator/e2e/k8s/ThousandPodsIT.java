@@ -101,7 +101,7 @@ class ThousandPodsIT {
             costs.add(measurePass(smaller, size));
             smaller.delete();
         }
-        int size = SIZES.get(SIZES.size() - 1);
+        int size = SIZES.getLast();
         SimulatedStore store = create(size);
         costs.add(measurePass(store, size));
         EvictionWatch evictions = closedLater(new EvictionWatch(store::ring, store::exemptPods));
@@ -126,7 +126,7 @@ class ThousandPodsIT {
         assertThat(evictions.evictions()).isGreaterThan(size);
         assertThat(Duration.ofNanos(slowestReactionNanos.get())).isLessThan(REACTION_MAX);
         assertThat(store.is("SizeSupported")).isEqualTo(size + size / 10 <= 1_000);
-        assertLinear(costs.get(0), costs.get(costs.size() - 1), ABOVE_LINEAR * size / SIZES.get(0));
+        assertLinear(costs.get(0), costs.getLast(), ABOVE_LINEAR * size / SIZES.get(0));
     }
 
     private SimulatedStore create(int size) throws IOException {
@@ -209,7 +209,7 @@ class ThousandPodsIT {
         repeat(25, () -> {
             String node = SimulatedPods.name(anyPod(store));
             store.pods().fail(node);
-            var unused = background.schedule(() -> store.pods().recover(node), 30, TimeUnit.SECONDS);
+            var _ = background.schedule(() -> store.pods().recover(node), 30, TimeUnit.SECONDS);
         });
         repeat(10, () -> store.evict(anyPod(store)));
     }

@@ -96,7 +96,7 @@ final class BackupJob {
             long perSecond;
             try (Users users = Users.atFullSpeed(client, run.data())) {
                 Thread.sleep(WARM_UP_PHASES * run.phase().toMillis());
-                var unused = users.takeWindow();
+                var _ = users.takeWindow();
                 Thread.sleep(run.phase().toMillis());
                 perSecond =
                         Math.max(1, users.takeWindow().requests() / run.phase().toSeconds() / 3);
@@ -113,7 +113,7 @@ final class BackupJob {
         store.settle();
         try (Users users = Users.atRate(client, run.data(), perSecond)) {
             Thread.sleep(run.phase().toMillis() / 2);
-            var unused = users.takeWindow();
+            var _ = users.takeWindow();
             Meter meter = new Meter(store);
             store.command("backup", "--to", backups).await();
             Users.Window during = users.takeWindow();

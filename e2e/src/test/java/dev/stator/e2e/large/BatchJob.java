@@ -66,7 +66,7 @@ final class BatchJob {
         long highest;
         try (Users users = Users.atFullSpeed(client, run.data())) {
             repeat(this::fullBatch, run.phase().multipliedBy(2), 0); // the JVMs compile
-            var unused = users.takeWindow();
+            var _ = users.takeWindow();
             Thread.sleep(run.phase().toMillis() / 2);
             highest = users.takeWindow().requests() * 2 / run.phase().toSeconds();
         }
@@ -117,7 +117,7 @@ final class BatchJob {
         try (Users users = Users.atRate(others, run.data(), OTHERS_PER_SECOND)) {
             long intervalNanos = FULL_BATCH_KEYS * 1_000_000_000L / perSecond;
             repeat(this::fullBatch, time.dividedBy(3), intervalNanos); // the users open their connections
-            var unused = users.takeWindow();
+            var _ = users.takeWindow();
             double reached = repeat(this::fullBatch, time, intervalNanos);
             Users.Window besideBatches = users.takeWindow();
             try (Users singles = Users.atRate(client, run.data(), Math.round(reached))) {

@@ -36,9 +36,7 @@ record Cores(String own, String shared) {
         if (cores.size() < 2) {
             throw new JobFailure("this job needs two cores, and may use only core " + allowed);
         }
-        return new Cores(
-                cores.get(cores.size() - 1),
-                cores.stream().limit(cores.size() - 1).collect(Collectors.joining(",")));
+        return new Cores(cores.getLast(), cores.stream().limit(cores.size() - 1).collect(Collectors.joining(",")));
     }
 
     String all() {

@@ -122,7 +122,7 @@ public final class Generator {
     }
 
     private void sendOne(long due) {
-        var unused = requests.send(random).whenComplete((result, failure) -> {
+        var _ = requests.send(random).whenComplete((result, failure) -> {
             long micros = Math.min(LATENCY_MICROS_MAX, (System.nanoTime() - due) / 1_000);
             latencyMicros.recordValue(micros);
             slowest.ended(micros);

@@ -172,7 +172,7 @@ final class LatencyJob implements AutoCloseable {
     }
 
     private static Meter begin(Users users, MeasuredStore... stores) throws IOException {
-        var unused = users.takeWindow();
+        var _ = users.takeWindow();
         return new Meter(stores);
     }
 

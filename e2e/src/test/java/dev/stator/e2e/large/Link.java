@@ -15,7 +15,7 @@ record Link(Workspace workspace, MeasuredStore eu, MeasuredStore us) {
     void connect(Waiting waiting) throws IOException, InterruptedException {
         Subprocess command = workspace.stator(List.of("up", "--detach", "--links", names()));
         waiting.until("the link", () -> {
-            var unused = command.obstacle(); // throws if the command has failed
+            var _ = command.obstacle(); // throws if the command has failed
             return Waiting.unless(isKnownIn(eu) && isKnownIn(us), "a node has not read it");
         });
         command.process().destroy();

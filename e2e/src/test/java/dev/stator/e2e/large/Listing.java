@@ -32,8 +32,8 @@ final class Listing {
             throw new JobFailure("a page of keys was refused: " + page.answer().text());
         }
         List<String> lines = page.answer().text().lines().toList();
-        JsonNode cursor = JSON.readTree(lines.isEmpty() ? "{}" : lines.get(lines.size() - 1))
-                .path("after");
+        JsonNode cursor =
+                JSON.readTree(lines.isEmpty() ? "{}" : lines.getLast()).path("after");
         after = cursor.isTextual() ? "&after=" + cursor.asText() : "";
         keys += lines.size() - (cursor.isTextual() ? 1 : 0);
         pages++;

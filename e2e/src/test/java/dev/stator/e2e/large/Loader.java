@@ -89,7 +89,7 @@ public final class Loader {
 
     private void send(long number) throws InterruptedException {
         free.acquire();
-        var unused = client.put(data.key(number), data.value(number)).whenComplete((result, failure) -> {
+        var _ = client.put(data.key(number), data.value(number)).whenComplete((result, failure) -> {
             if (result instanceof WriteResult.Written written) {
                 writtenAt = System.nanoTime();
                 retried.addAndGet(written.attempts() > 1 ? 1 : 0);

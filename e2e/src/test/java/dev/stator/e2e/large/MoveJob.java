@@ -71,7 +71,7 @@ final class MoveJob {
     private static Subprocess begin(Run run, MeasuredStore store) throws IOException, InterruptedException {
         Subprocess apply = store.addNode();
         run.waiting().until("the first transfer", () -> {
-            var unused = apply.obstacle(); // throws if the command has failed
+            var _ = apply.obstacle(); // throws if the command has failed
             return Waiting.unless(received(store) > 0, "nothing has arrived");
         });
         return apply;

@@ -73,7 +73,7 @@ final class PlainClient implements AutoCloseable {
             request.headers().set(HttpHeaderNames.HOST, node.getAuthority());
             HttpUtil.setContentLength(request, body.length);
             ChannelPool pool = pools.computeIfAbsent(node, this::pool);
-            var unused = pool.acquire().addListener((FutureListener<Channel>) acquired -> {
+            var _ = pool.acquire().addListener((FutureListener<Channel>) acquired -> {
                 if (acquired.isSuccess()) {
                     exchange(pool, acquired.getNow(), request, answer);
                 } else {
@@ -91,7 +91,7 @@ final class PlainClient implements AutoCloseable {
                 TimeUnit.SECONDS);
         Runnable atEnd = () -> {
             limit.cancel(false);
-            var unused = pool.release(channel);
+            var _ = pool.release(channel);
         };
         channel.pipeline().get(Exchange.class).begin(atEnd, answer);
         channel.writeAndFlush(request, channel.voidPromise());
@@ -134,7 +134,7 @@ final class PlainClient implements AutoCloseable {
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
             if (!HttpUtil.isKeepAlive(response)) {
-                var unused = context.close();
+                var _ = context.close();
             }
             boolean isServed = response.status().code() <= 300; // 300 has siblings
             end(
@@ -146,7 +146,7 @@ final class PlainClient implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            var unused = context.close();
+            var _ = context.close();
             end(cause);
         }
 

@@ -84,7 +84,7 @@ final class RestartsJob {
 
     /** Returns the median of some parts of a phase, since one stall of the machine would make every ratio pass. */
     private Users.Window warmWindow(Users users) throws InterruptedException {
-        var unused = users.takeWindow();
+        var _ = users.takeWindow();
         List<Users.Window> parts = new ArrayList<>();
         while (parts.size() < WARM_PARTS) {
             Thread.sleep(run.phase().toMillis() / WARM_PARTS);
@@ -96,7 +96,7 @@ final class RestartsJob {
 
     private void measure(Event event, Client client, int rate, Users users, Users.Window warm)
             throws IOException, InterruptedException {
-        var unused = users.takeWindow();
+        var _ = users.takeWindow();
         Meter meter = new Meter(store);
         double stolenBefore = Proc.machineTimes().stolenSeconds();
         Optional<Subprocess> move = begin(event);
@@ -170,7 +170,7 @@ final class RestartsJob {
     private Subprocess join() throws IOException, InterruptedException {
         Subprocess apply = store.addNode();
         run.waiting().until("a fourth node", () -> {
-            var unused = apply.obstacle(); // throws if the command has failed
+            var _ = apply.obstacle(); // throws if the command has failed
             List<Node> nodes = store.nodes();
             return Waiting.unless(nodes.size() > NODES && nodes.get(NODES).isReady(), "it is not ready");
         });

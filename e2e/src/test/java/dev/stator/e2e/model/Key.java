@@ -190,7 +190,7 @@ record Key(List<Version> versions, int writes) {
 
     /** Of concurrent versions of a field the latest is shown. If it is an object, all objects are joined. */
     private static List<Field> shownOf(List<Field> concurrent) {
-        Field latest = concurrent.get(concurrent.size() - 1);
+        Field latest = concurrent.getLast();
         return latest.value().isObject()
                 ? concurrent.stream().filter(field -> field.value().isObject()).toList()
                 : List.of(latest);

@@ -85,7 +85,7 @@ final class Reads {
         for (JsonNode line : lines) { // the sum changes when the versions or their expiries do
             String key = line.path("key").asText();
             List<Value> values = snapshot.entry(key).values();
-            List<Value> earlier = story.valuesBySum.computeIfAbsent(key + line.required("sum"), any -> values);
+            List<Value> earlier = story.valuesBySum.computeIfAbsent(key + line.required("sum"), _ -> values);
             story.expect("The key " + key + ", whose sum is that of an earlier list", values, earlier);
         }
         return snapshot;

@@ -100,7 +100,7 @@ abstract class Stories {
         Arbitrary<Transformer<Story>> transformers =
                 steps.map(step -> Transformer.mutate(step.getClass().getSimpleName(), story -> story.take(step)));
         return Chain.startWith(() -> new Story(Objects.requireNonNull(store), pace))
-                .withTransformation(any -> transformers)
+                .withTransformation(_ -> transformers)
                 .withMaxTransformations(STEPS);
     }
 }

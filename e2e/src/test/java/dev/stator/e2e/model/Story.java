@@ -106,7 +106,7 @@ final class Story {
     }
 
     void keep(String key, Kept answer) {
-        answers.computeIfAbsent(key, any -> new ArrayList<>()).add(0, answer);
+        answers.computeIfAbsent(key, _ -> new ArrayList<>()).add(0, answer);
     }
 
     /** Returns the kept answers for a key, the newest first. */

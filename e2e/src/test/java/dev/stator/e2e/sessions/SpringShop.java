@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The application in {@code e2e/spring-shop}, built by Maven as a project of its own under Spring Boot's parent. */
 record SpringShop(String classPath) {
     static final String BOOT_3 = "3.5.16";
-    static final String BOOT_4 = "4.2.0";
+    static final String BOOT_4 = "4.2.1";
 
     /** The properties that turn on the index of sessions by user on Stator, and the actuator's endpoint. */
     static final String INDEX = "stator.session-index-secret=the secret of the shop";

@@ -91,28 +91,31 @@ final class Clients implements AutoCloseable {
 
     private boolean begin(CheckedKey chosen, Operation operation, SplittableRandom random) {
         long recovered = recoveredMillis;
-        if (chosen instanceof KnownKey key) {
-            if (!key.claim()) {
-                return false;
+        switch (chosen) {
+            case KnownKey key -> {
+                if (!key.claim()) {
+                    return false;
+                }
+                Requests requests = new Requests(main, key, random.split(), recovered);
+                run(() -> {
+                    requests.run(operation);
+                    key.release();
+                });
             }
-            Requests requests = new Requests(main, key, random.split(), recovered);
-            run(() -> {
-                requests.run(operation);
-                key.release();
-            });
-        } else if (chosen instanceof SharedCart cart) {
-            for (StoreClient client : List.of(main, main, linked)) {
-                SplittableRandom own = random.split();
-                run(() -> cart.shop(client, own, recovered));
+            case SharedCart cart -> {
+                for (StoreClient client : List.of(main, main, linked)) {
+                    SplittableRandom own = random.split();
+                    run(() -> cart.shop(client, own, recovered));
+                }
             }
-        } else if (chosen instanceof SharedValue value) {
-            for (StoreClient reader : List.of(main, main, linked)) {
-                StoreClient other = reader.region() == Region.MAIN ? linked : main;
-                StoreClient writer = random.nextInt(PUTS_PER_MOVE) == 0 ? other : reader;
-                run(() -> value.update(reader, writer, recovered));
+            case SharedValue value -> {
+                for (StoreClient reader : List.of(main, main, linked)) {
+                    StoreClient other = reader.region() == Region.MAIN ? linked : main;
+                    StoreClient writer = random.nextInt(PUTS_PER_MOVE) == 0 ? other : reader;
+                    run(() -> value.update(reader, writer, recovered));
+                }
             }
-        } else {
-            throw new IllegalStateException("no operation on " + chosen);
+            default -> throw new IllegalStateException("no operation on " + chosen);
         }
         return true;
     }

@@ -75,7 +75,7 @@ final class Comparison {
         for (Family family : Family.values()) {
             OptionalInt number = family.numberOf(key.key());
             if (number.isPresent()) {
-                listed.computeIfAbsent(family, unused -> new BitSet()).set(number.getAsInt());
+                listed.computeIfAbsent(family, _ -> new BitSet()).set(number.getAsInt());
                 List<Version> versions = key.versions().stream()
                         .map(version -> new Version(version.value(), version.expires()))
                         .toList();

@@ -58,7 +58,7 @@ final class History {
     }
 
     Write last() {
-        return writes.get(writes.size() - 1);
+        return writes.getLast();
     }
 
     boolean hasHadValue() {

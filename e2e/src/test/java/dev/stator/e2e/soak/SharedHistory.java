@@ -136,6 +136,6 @@ final class SharedHistory {
     }
 
     private static void add(Map<Finding, SortedSet<Long>> findings, Finding finding, long number) {
-        findings.computeIfAbsent(finding, unused -> new TreeSet<>()).add(number);
+        findings.computeIfAbsent(finding, _ -> new TreeSet<>()).add(number);
     }
 }

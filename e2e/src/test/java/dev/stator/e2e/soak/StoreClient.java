@@ -30,21 +30,23 @@ record StoreClient(Region region, BlockingClient store, Traffic traffic, Finding
     Optional<Answered<Got>> get(Key key) throws InterruptedException {
         Answered<ReadResult> answered = timed(client -> client.get(key));
         Got got;
-        if (answered.result() instanceof ReadResult.Found found) {
-            Optional<Instant> expires =
-                    found.expires().map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
-            got = new Got(List.of(new Version(found.value(), expires)), found.context());
-        } else if (answered.result() instanceof ReadResult.Siblings siblings) {
-            got = new Got(
-                    siblings.versions().stream()
-                            .map(sibling -> new Version(sibling.value(), sibling.expires()))
-                            .toList(),
-                    siblings.context());
-        } else if (answered.result() instanceof ReadResult.NotFound notFound) {
-            got = new Got(List.of(), notFound.context());
-        } else {
-            failed("get", key, answered);
-            return Optional.empty();
+        switch (answered.result()) {
+            case ReadResult.Found found -> {
+                Optional<Instant> expires =
+                        found.expires().map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+                got = new Got(List.of(new Version(found.value(), expires)), found.context());
+            }
+            case ReadResult.Siblings siblings ->
+                got = new Got(
+                        siblings.versions().stream()
+                                .map(sibling -> new Version(sibling.value(), sibling.expires()))
+                                .toList(),
+                        siblings.context());
+            case ReadResult.NotFound notFound -> got = new Got(List.of(), notFound.context());
+            default -> {
+                failed("get", key, answered);
+                return Optional.empty();
+            }
         }
         return Optional.of(new Answered<>(got, answered.sentMillis(), answered.millis()));
     }

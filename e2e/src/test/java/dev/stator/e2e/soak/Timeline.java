@@ -106,7 +106,7 @@ final class Timeline {
     String since(double seconds) {
         List<Sample> recent =
                 samples.stream().filter(sample -> sample.seconds() > seconds).toList();
-        Sample last = samples.get(samples.size() - 1);
+        Sample last = samples.getLast();
         return String.format(
                 Locale.ROOT,
                 "%,d requests, %d failed, the longest took %.0f ms; %.0f MiB of memory, %.1f GB of disk",

@@ -122,7 +122,7 @@ final class ClockPruning {
         }
 
         void agree() {
-            ask(ignored -> timers.after(
+            ask(_ -> timers.after(
                     QUIET_MILLIS,
                     () -> ask(number -> {
                         if (found.mark() instanceof Mark.ManyActors watched) {

@@ -153,7 +153,7 @@ final class ExchangeSchedule {
             return CALM_PAUSE_MILLIS;
         }
         long pause = isAnyDue() ? PAUSE_MILLIS_MIN : ROUND_MILLIS / Math.max(1, owned.size());
-        return Math.min(PAUSE_MILLIS_MAX, Math.max(PAUSE_MILLIS_MIN, pause));
+        return Math.clamp(pause, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
     }
 
     int owned() {

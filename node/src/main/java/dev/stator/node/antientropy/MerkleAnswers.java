@@ -44,23 +44,18 @@ final class MerkleAnswers {
         Reply.Reason reason = reasonAgainst(question);
         if (reason != null) {
             refuse(question, reason, reply);
-        } else if (question instanceof MerkleRequest.CompareLeaves leaves
-                && leaves.root().isUnknown()) {
-            serveSynced(to -> serve(leaves, to), answer);
-        } else if (question instanceof MerkleRequest.CompareLeaves leaves) {
-            serve(leaves, answer);
-        } else if (question instanceof MerkleRequest.CompareParts parts && parts.isSynced()) {
-            serveSynced(to -> serve(parts, to), answer);
-        } else if (question instanceof MerkleRequest.CompareParts parts) {
-            serve(parts, answer);
-        } else if (question instanceof MerkleRequest.CompareKeys keys) {
-            serve(keys, answer);
-        } else if (question instanceof MerkleRequest.CompareTombstones tombstones) {
-            serve(tombstones, () -> new TombstoneAnswer(context, tombstones, answer).resume(), answer);
-        } else if (question instanceof MerkleRequest.ComparePast past) {
-            serve(past, () -> clockPruning.serve(past, answer), answer);
-        } else {
-            throw new IllegalStateException("no such question: " + question);
+            return;
+        }
+        switch (question) {
+            case MerkleRequest.CompareLeaves leaves
+            when leaves.root().isUnknown() -> serveSynced(to -> serve(leaves, to), answer);
+            case MerkleRequest.CompareLeaves leaves -> serve(leaves, answer);
+            case MerkleRequest.CompareParts parts when parts.isSynced() -> serveSynced(to -> serve(parts, to), answer);
+            case MerkleRequest.CompareParts parts -> serve(parts, answer);
+            case MerkleRequest.CompareKeys keys -> serve(keys, answer);
+            case MerkleRequest.CompareTombstones tombstones ->
+                serve(tombstones, () -> new TombstoneAnswer(context, tombstones, answer).resume(), answer);
+            case MerkleRequest.ComparePast past -> serve(past, () -> clockPruning.serve(past, answer), answer);
         }
     }
 

@@ -51,8 +51,7 @@ final class MerkleDiff {
         Optional<Key> end = earlier(
                 question.reachesEnd()
                         ? Optional.empty()
-                        : Optional.of(
-                                question.keys().get(question.keys().size() - 1).key()),
+                        : Optional.of(question.keys().getLast().key()),
                 mine.resumeAfter());
         List<Key> differing = new ArrayList<>();
         List<KeySum> theirs = question.keys();

@@ -160,7 +160,7 @@ final class MerkleExchange implements ComparedReplicas {
 
         private void compare(List<MerkleRequest.KeySum> keys, boolean isLast) {
             int leaf = partition.partOf(arc.first());
-            Optional<Arc> part = Optional.of(arc).filter(any -> !arc.equals(partition.part(leaf, Arc.PARTS)));
+            Optional<Arc> part = Optional.of(arc).filter(_ -> !arc.equals(partition.part(leaf, Arc.PARTS)));
             context.ask(
                     pair.peer(),
                     id -> new MerkleRequest.CompareKeys(id, fence, pair.partition(), leaf, part, after, keys, isLast),

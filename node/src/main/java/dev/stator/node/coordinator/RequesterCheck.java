@@ -25,7 +25,7 @@ final class RequesterCheck {
     /** Is the requester known to wait? Otherwise the operation calls {@link #check}. */
     boolean isCertain() {
         OptionalLong unseen = requester.unseenMillis();
-        int doublings = Math.min(Math.max(0, checks - 1), DOUBLINGS_MAX);
+        int doublings = Math.clamp(checks - 1, 0, DOUBLINGS_MAX);
         return unseen.isPresent() && unseen.getAsLong() <= ClientWrite.UNSEEN_MILLIS_MAX << doublings;
     }
 

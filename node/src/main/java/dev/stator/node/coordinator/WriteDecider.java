@@ -127,26 +127,27 @@ final class WriteDecider implements WritePhase, RecordReader {
 
     /** @param at the time of the decision, in milliseconds since 1970 */
     private void follow(StoredRecord record, WriteDecision decision, long at) {
-        if (decision instanceof WriteDecision.NewVersion version) {
-            if (mayMakeVersion()) {
-                put(record, version, at);
+        switch (decision) {
+            case WriteDecision.NewVersion version -> {
+                if (mayMakeVersion()) {
+                    put(record, version, at);
+                }
             }
-        } else if (decision instanceof WriteDecision.NewFields fields) {
-            if (mayMakeVersion()) {
-                add(record, context.versioning.change(record, fields.change()), fields.remembered(), at);
+            case WriteDecision.NewFields fields -> {
+                if (mayMakeVersion()) {
+                    add(record, context.versioning.change(record, fields.change()), fields.remembered(), at);
+                }
             }
-        } else if (decision instanceof WriteDecision.SameWrite same) {
-            keep(record, record.state().merge(fetched), same.ack(), at);
-        } else if (decision instanceof WriteDecision.Renewed renewed) {
-            if (renewed.state().isWhole() || plan.needsValues()) {
-                keep(record, renewed.state(), CausalContext.EMPTY, at);
-            } else { // the answers have versions that this node lacks
-                next.ask(plan.withValues());
+            case WriteDecision.SameWrite same -> keep(record, record.state().merge(fetched), same.ack(), at);
+            case WriteDecision.Renewed renewed -> {
+                if (renewed.state().isWhole() || plan.needsValues()) {
+                    keep(record, renewed.state(), CausalContext.EMPTY, at);
+                } else { // the answers have versions that this node lacks
+                    next.ask(plan.withValues());
+                }
             }
-        } else if (decision instanceof WriteDecision.FetchSameWrite) {
-            fetch();
-        } else {
-            next.end(WriteDecision.refusal(decision, write, context.settings.readQuorum()));
+            case WriteDecision.FetchSameWrite _ -> fetch();
+            default -> next.end(WriteDecision.refusal(decision, write, context.settings.readQuorum()));
         }
     }
 

@@ -189,20 +189,19 @@ sealed interface WriteDecision {
     }
 
     static WriteOutcome refusal(WriteDecision decision, ClientWrite write, int readQuorum) {
-        if (decision instanceof ConditionFailed) {
-            return new WriteOutcome.ConditionFailed();
-        } else if (decision instanceof TooFewAnswers few) {
-            WriteOutcome.Why why =
-                    write.condition().isNone() ? WriteOutcome.Why.TOO_FEW_STORES : WriteOutcome.Why.CONDITION_UNCHECKED;
-            return new WriteOutcome.Rejected(why, few.answers(), readQuorum);
-        } else if (decision instanceof TooManySiblings tooMany) {
-            return new WriteOutcome.TooManySiblings(tooMany.siblings(), tooMany.bytes());
-        } else if (decision instanceof NothingToDelete nothing) {
-            return new WriteOutcome.NothingToDelete(nothing.asked());
-        } else if (decision instanceof Refused refused) {
-            return refused.outcome();
-        }
-        throw new IllegalStateException("not a refusal: " + decision);
+        return switch (decision) {
+            case ConditionFailed _ -> new WriteOutcome.ConditionFailed();
+            case TooFewAnswers few -> {
+                WriteOutcome.Why why = write.condition().isNone()
+                        ? WriteOutcome.Why.TOO_FEW_STORES
+                        : WriteOutcome.Why.CONDITION_UNCHECKED;
+                yield new WriteOutcome.Rejected(why, few.answers(), readQuorum);
+            }
+            case TooManySiblings tooMany -> new WriteOutcome.TooManySiblings(tooMany.siblings(), tooMany.bytes());
+            case NothingToDelete nothing -> new WriteOutcome.NothingToDelete(nothing.asked());
+            case Refused refused -> refused.outcome();
+            default -> throw new IllegalStateException("not a refusal: " + decision);
+        };
     }
 
     /** A plain write has seen what each answer showed, even if another answer knows it to be replaced. */

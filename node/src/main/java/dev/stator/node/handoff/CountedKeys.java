@@ -21,7 +21,7 @@ final class CountedKeys {
     void add(int partition, Key key) {
         if (bytes < BYTES_MAX
                 && byPartition
-                        .computeIfAbsent(partition, any -> new LinkedHashSet<>())
+                        .computeIfAbsent(partition, _ -> new LinkedHashSet<>())
                         .add(key)) {
             bytes += weight(key);
         }

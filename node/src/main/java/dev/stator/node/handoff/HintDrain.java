@@ -89,12 +89,12 @@ final class HintDrain {
     }
 
     private Cohort cohort(long born) {
-        return cohorts.computeIfAbsent(born, any -> new Cohort(ticked));
+        return cohorts.computeIfAbsent(born, _ -> new Cohort(ticked));
     }
 
     /** @return how long the loop has been awake since the last tick, in milliseconds */
     long tick(Clock.Ticks now) {
-        long awake = Math.max(0, Math.min(AWAKE_MILLIS_MAX, ticked.millisUntil(now)));
+        long awake = Math.clamp(ticked.millisUntil(now), 0, AWAKE_MILLIS_MAX);
         ticked = now;
         awakeMillis += awake;
         while (!unripe.isEmpty() && awakeMillis - unripe.element().awakeMillis() >= MEMORY_MILLIS) {

@@ -70,31 +70,36 @@ final class Router implements Resources {
         HttpMethod method = request.head().method();
         HttpHeaders headers = request.head().headers();
         OptionalLong deadline = RequestOptions.deadline(headers);
-        if (target instanceof Target.OfKey key) {
-            int timeout = timeoutMillis(headers, request.waitedMillis());
-            if (Incoming.isRead(method)) {
-                keys.get(key, headers, timeout, then);
-            } else if (method.equals(HttpMethod.PUT)) {
-                keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
-            } else if (method.equals(HttpMethod.PATCH)) {
-                keys.patch(key, headers, request.body(), timeout, client(request, deadline), then);
-            } else if (method.equals(HttpMethod.POST)) {
-                keys.touch(key, headers, request.body(), timeout, client(request, deadline), then);
-            } else {
-                keys.delete(key, headers, timeout, client(request, deadline), then);
+        switch (target) {
+            case Target.OfKey key -> {
+                int timeout = timeoutMillis(headers, request.waitedMillis());
+                if (Incoming.isRead(method)) {
+                    keys.get(key, headers, timeout, then);
+                } else if (method.equals(HttpMethod.PUT)) {
+                    keys.put(key, headers, request.body(), timeout, client(request, deadline), then);
+                } else if (method.equals(HttpMethod.PATCH)) {
+                    keys.patch(key, headers, request.body(), timeout, client(request, deadline), then);
+                } else if (method.equals(HttpMethod.POST)) {
+                    keys.touch(key, headers, request.body(), timeout, client(request, deadline), then);
+                } else {
+                    keys.delete(key, headers, timeout, client(request, deadline), then);
+                }
             }
-        } else if (target instanceof Target.OfKeys ofKeys) {
-            Preconditions.requireNone(headers);
-            Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
-            list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
-        } else if (target instanceof Target.OfBatch) {
-            batches.post(request, timeoutMillis(headers, request.waitedMillis()), client(request, deadline), then);
-        } else if (target instanceof Target.OfRing ofRing) {
-            Preconditions.requireNoMatch(headers);
-            then.accept(ring.ring(ofRing.withOwners(), headers));
-        } else {
-            Preconditions.requireNone(headers);
-            then.accept(read(target));
+            case Target.OfKeys ofKeys -> {
+                Preconditions.requireNone(headers);
+                Accept.of(headers.getAll(HttpHeaderNames.ACCEPT)).requireOneOf(KeyListResource.MEDIA_TYPES);
+                list.get(ofKeys, timeoutMillis(headers, request.waitedMillis()), then);
+            }
+            case Target.OfBatch _ ->
+                batches.post(request, timeoutMillis(headers, request.waitedMillis()), client(request, deadline), then);
+            case Target.OfRing ofRing -> {
+                Preconditions.requireNoMatch(headers);
+                then.accept(ring.ring(ofRing.withOwners(), headers));
+            }
+            default -> {
+                Preconditions.requireNone(headers);
+                then.accept(read(target));
+            }
         }
     }
 
@@ -103,16 +108,15 @@ final class Router implements Resources {
     }
 
     private Answer read(Target target) throws Refused {
-        if (target instanceof Target.OfLocation location) {
-            return ring.locate(location.key());
-        } else if (target instanceof Target.OfStore) {
-            return ring.store();
-        } else if (target instanceof Target.OfOpenApi) {
-            return new Answer(200)
-                    .header(HttpHeaderNames.CONTENT_TYPE, "application/yaml")
-                    .body(openApi);
-        }
-        throw new IllegalStateException("no such target: " + target);
+        return switch (target) {
+            case Target.OfLocation location -> ring.locate(location.key());
+            case Target.OfStore _ -> ring.store();
+            case Target.OfOpenApi _ ->
+                new Answer(200)
+                        .header(HttpHeaderNames.CONTENT_TYPE, "application/yaml")
+                        .body(openApi);
+            default -> throw new IllegalStateException("no such target: " + target);
+        };
     }
 
     @Override

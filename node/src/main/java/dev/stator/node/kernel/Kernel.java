@@ -263,38 +263,39 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
 
     @Override
     public void receive(DiskId from, Message message) {
-        if (message instanceof Request request) {
-            pullRingIfNewer(from, request.epoch());
-            if (isTrusted(from, message)) {
-                ShardOnLoop target = shardOf(request.key());
-                Clock.Ticks arrived = clock.monotonic();
-                handOver(target, () -> target.shard().receive(from, request, arrived));
+        switch (message) {
+            case Request request -> {
+                pullRingIfNewer(from, request.epoch());
+                if (isTrusted(from, message)) {
+                    ShardOnLoop target = shardOf(request.key());
+                    Clock.Ticks arrived = clock.monotonic();
+                    handOver(target, () -> target.shard().receive(from, request, arrived));
+                }
             }
-        } else if (message instanceof PartitionRequest question) {
-            pullRingIfNewer(from, question.fence().epoch());
-            if (isTrusted(from, message) && question.partition() < partitions) {
-                ShardOnLoop target = shardOf(question.partition());
-                handOver(target, () -> target.shard().receive(from, question));
+            case PartitionRequest question -> {
+                pullRingIfNewer(from, question.fence().epoch());
+                if (isTrusted(from, message) && question.partition() < partitions) {
+                    ShardOnLoop target = shardOf(question.partition());
+                    handOver(target, () -> target.shard().receive(from, question));
+                }
             }
-        } else if (message instanceof Reply reply) {
-            if (reply instanceof Reply.Refused || reply instanceof Reply.NotMe) {
-                on(shards.get(0), () -> ringKeeper.pullIfNewer(from, reply));
+            case Reply reply -> {
+                if (reply instanceof Reply.Refused || reply instanceof Reply.NotMe) {
+                    on(shards.get(0), () -> ringKeeper.pullIfNewer(from, reply));
+                }
+                int index = reply.id().shard();
+                if (isTrusted(from, message)
+                        && index < shards.size()) { // otherwise of an earlier generation with more shards
+                    ShardOnLoop target = shards.get(index);
+                    handOver(target, () -> target.shard().receive(from, reply));
+                }
             }
-            int index = reply.id().shard();
-            if (isTrusted(from, message)
-                    && index < shards.size()) { // otherwise of an earlier generation with more shards
-                ShardOnLoop target = shards.get(index);
-                handOver(target, () -> target.shard().receive(from, reply));
-            }
-        } else if (message instanceof RingMessage ringMessage) {
-            on(shards.get(0), () -> ringKeeper.receive(from, ringMessage));
-        } else if (message instanceof Gossip gossip) {
-            on(shards.get(0), () -> {
-                peerStatus.receive(from, gossip);
-                peerGate.review(from);
-            });
-        } else {
-            throw new IllegalStateException("no such message: " + message);
+            case RingMessage ringMessage -> on(shards.get(0), () -> ringKeeper.receive(from, ringMessage));
+            case Gossip gossip ->
+                on(shards.get(0), () -> {
+                    peerStatus.receive(from, gossip);
+                    peerGate.review(from);
+                });
         }
     }
 

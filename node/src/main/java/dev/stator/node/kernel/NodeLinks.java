@@ -52,7 +52,7 @@ public final class NodeLinks implements LinkInbox {
         Map<String, List<LinkSeen>> byDiskId = new LinkedHashMap<>();
         for (Kernel.ShardOnLoop target : shards) {
             for (LinkSeen link : target.shard().links().seen()) {
-                byDiskId.computeIfAbsent(link.store().clusterId(), any -> new ArrayList<>())
+                byDiskId.computeIfAbsent(link.store().clusterId(), _ -> new ArrayList<>())
                         .add(link);
             }
         }
@@ -96,7 +96,7 @@ public final class NodeLinks implements LinkInbox {
         Map<Integer, List<Integer>> placesByShard = new TreeMap<>();
         for (int i = 0; i < records.size(); i++) {
             int shard = records.get(i).key().partition(partitions) % shards.size();
-            placesByShard.computeIfAbsent(shard, any -> new ArrayList<>()).add(i);
+            placesByShard.computeIfAbsent(shard, _ -> new ArrayList<>()).add(i);
         }
         List<LinkReply.Outcome> all = new ArrayList<>(Collections.nCopies(records.size(), LinkReply.Outcome.LATER));
         int[] waiting = {placesByShard.size()};

@@ -142,7 +142,7 @@ final class PeerStatus implements Membership.Listener {
     }
 
     void slow(int shard, DiskId diskId, boolean isSlow) {
-        Set<Integer> by = slowBy.computeIfAbsent(diskId, none -> new TreeSet<>());
+        Set<Integer> by = slowBy.computeIfAbsent(diskId, _ -> new TreeSet<>());
         if (isSlow ? by.add(shard) : by.remove(shard)) {
             membership.slow(diskId, !by.isEmpty());
         }

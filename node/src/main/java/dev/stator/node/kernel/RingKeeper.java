@@ -153,28 +153,28 @@ public final class RingKeeper {
     }
 
     public void receive(DiskId from, RingMessage message) {
-        if (message instanceof RingMessage.Announce announce) {
-            pullIfNewer(from, announce.epoch());
-            RingState mine = ring;
-            if (mine != null && announce.epoch() < mine.epoch().number()) {
-                ports.network().send(from, new RingMessage.Push(mine));
-            } else if (mine != null
-                    && announce.epoch() == mine.epoch().number()
-                    && announce.hash() != mine.hash().high()) {
-                ports.telemetry()
-                        .warn("a peer has another ring of the same epoch; peer="
-                                + mine.member(from).map(Member::name).orElse(from.toString()) + " epoch="
-                                + mine.epoch());
+        switch (message) {
+            case RingMessage.Announce announce -> {
+                pullIfNewer(from, announce.epoch());
+                RingState mine = ring;
+                if (mine != null && announce.epoch() < mine.epoch().number()) {
+                    ports.network().send(from, new RingMessage.Push(mine));
+                } else if (mine != null
+                        && announce.epoch() == mine.epoch().number()
+                        && announce.hash() != mine.hash().high()) {
+                    ports.telemetry()
+                            .warn("a peer has another ring of the same epoch; peer="
+                                    + mine.member(from).map(Member::name).orElse(from.toString()) + " epoch="
+                                    + mine.epoch());
+                }
             }
-        } else if (message instanceof RingMessage.Pull pull) {
-            RingState mine = ring;
-            if (mine != null && mine.epoch().number() > pull.epoch()) {
-                ports.network().send(from, new RingMessage.Push(mine));
+            case RingMessage.Pull pull -> {
+                RingState mine = ring;
+                if (mine != null && mine.epoch().number() > pull.epoch()) {
+                    ports.network().send(from, new RingMessage.Push(mine));
+                }
             }
-        } else if (message instanceof RingMessage.Push push) {
-            adopt(push.ring(), adoption -> {});
-        } else {
-            throw new IllegalStateException("no such ring message: " + message);
+            case RingMessage.Push push -> adopt(push.ring(), adoption -> {});
         }
     }
 

@@ -456,39 +456,35 @@ public final class Shard {
 
     /** @param arrived when the request reached the node; it may have waited for this loop since */
     public void receive(DiskId from, Request request, Clock.Ticks arrived) {
-        if (request instanceof Request.ToReplica toReplica) {
-            if (request instanceof Request.Read) {
-                coordinator.readBy(from);
+        switch (request) {
+            case Request.ToReplica toReplica -> {
+                if (request instanceof Request.Read) {
+                    coordinator.readBy(from);
+                }
+                Clock.Ticks deadline = arrived.plusMillis(request.timeoutMillis());
+                replica.serve(toReplica, reply -> {
+                    if (reply instanceof Reply.Kept) {
+                        links.kept(from, request);
+                    }
+                    if (!ports.clock().monotonic().isAfter(deadline)) { // otherwise the sender no longer waits
+                        ports.network().send(from, reply);
+                    }
+                });
             }
-            Clock.Ticks deadline = arrived.plusMillis(request.timeoutMillis());
-            replica.serve(toReplica, reply -> {
-                if (reply instanceof Reply.Kept) {
-                    links.kept(from, request);
-                }
-                if (!ports.clock().monotonic().isAfter(deadline)) { // otherwise the sender no longer waits
-                    ports.network().send(from, reply);
-                }
-            });
-        } else if (request instanceof Request.Forward forward) {
-            coordinator.forwarded(
-                    from, forward, arrived, reply -> ports.network().send(from, reply));
-        } else if (request instanceof Request.Confirm confirm) {
-            coordinator.confirm(confirm, reply -> ports.network().send(from, reply));
-        } else {
-            throw new IllegalStateException("no such request: " + request);
+            case Request.Forward forward ->
+                coordinator.forwarded(
+                        from, forward, arrived, reply -> ports.network().send(from, reply));
+            case Request.Confirm confirm ->
+                coordinator.confirm(confirm, reply -> ports.network().send(from, reply));
         }
     }
 
     public void receive(DiskId from, PartitionRequest question) {
         Consumer<Reply> answer = reply -> ports.network().send(from, reply);
-        if (question instanceof PageRequest page) {
-            transfers.serve(page, answer);
-        } else if (question instanceof MerkleRequest tree) {
-            antiEntropy.serve(tree, answer);
-        } else if (question instanceof KeysRequest keys) {
-            serveKeys(keys, answer);
-        } else {
-            throw new IllegalStateException("no such question: " + question);
+        switch (question) {
+            case PageRequest page -> transfers.serve(page, answer);
+            case MerkleRequest tree -> antiEntropy.serve(tree, answer);
+            case KeysRequest keys -> serveKeys(keys, answer);
         }
     }
 

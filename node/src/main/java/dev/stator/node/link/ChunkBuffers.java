@@ -41,7 +41,7 @@ final class ChunkBuffers {
         if (!buffers.containsKey(name) && !hasRoomFor(chunk.size())) {
             return 0;
         }
-        Buffer buffer = buffers.computeIfAbsent(name, any -> new Buffer(chunk.size()));
+        Buffer buffer = buffers.computeIfAbsent(name, _ -> new Buffer(chunk.size()));
         if (chunk.size() == buffer.bytes.length && chunk.offset() <= buffer.filled) {
             System.arraycopy(chunk.bytes(), 0, buffer.bytes, chunk.offset(), chunk.bytes().length);
             buffer.filled = Math.max(buffer.filled, chunk.offset() + chunk.bytes().length);

@@ -171,12 +171,12 @@ final class KeySender {
                     next.key(),
                     RecordReader.of(
                             record -> {
-                                take(keys.remove(keys.size() - 1), record.state());
+                                take(keys.removeLast(), record.state());
                                 fill();
                             },
                             () -> {
                                 context.readFailed();
-                                retry(keys.remove(keys.size() - 1));
+                                retry(keys.removeLast());
                                 fill();
                             }));
         }

@@ -59,7 +59,7 @@ final class LinkDecision {
         limit("maxValueBytes", own.maxValueBytes(), store, other.maxValueBytes())
                 .ifPresent(all::add);
         limit("maxSiblings", own.maxSiblings(), store, other.maxSiblings()).ifPresent(all::add);
-        return all;
+        return List.copyOf(all);
     }
 
     private static Optional<String> limit(String name, int own, LinkedStore store, int other) {

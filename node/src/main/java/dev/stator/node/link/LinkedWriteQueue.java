@@ -114,7 +114,7 @@ final class LinkedWriteQueue {
         while (run.size() < recordsMax
                 && !waiting.isEmpty()
                 && bytes + waiting.element().bytes() <= RUN_BYTES_MAX
-                && mayFollow(run.get(run.size() - 1), waiting.element())) {
+                && mayFollow(run.getLast(), waiting.element())) {
             bytes += waiting.element().bytes();
             run.add(remove());
         }

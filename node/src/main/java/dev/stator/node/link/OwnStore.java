@@ -26,21 +26,16 @@ final class OwnStore implements Destination {
     }
 
     void serve(LinkRequest request, Clock.Ticks arrived, Consumer<LinkReply> then) {
-        if (request instanceof LinkRequest.Hello) {
-            then.accept(new LinkReply.Welcome(context.profile(), context.details()));
-        } else if (request instanceof LinkRequest.Chunk chunk) {
-            then.accept(new LinkReply.Received(chunks.add(chunk, context.now())));
-        } else if (request instanceof LinkRequest.States states) {
-            List<Reply.KeyRecord> records =
-                    states.records().stream().map(chunks::completed).toList();
-            queue.add(records, states.isBacklog(), arrived, states.isBacklog() ? paced(records, then) : then);
-
-        } else if (request instanceof LinkRequest.Tombstones tombstones) {
-            OwnerAnswers.tombstones(context, tombstones, then);
-        } else if (request instanceof LinkRequest.OfPartition sums) {
-            OwnerAnswers.sums(context, sums, then);
-        } else {
-            throw new IllegalStateException("no such request: " + request);
+        switch (request) {
+            case LinkRequest.Hello _ -> then.accept(new LinkReply.Welcome(context.profile(), context.details()));
+            case LinkRequest.Chunk chunk -> then.accept(new LinkReply.Received(chunks.add(chunk, context.now())));
+            case LinkRequest.States states -> {
+                List<Reply.KeyRecord> records =
+                        states.records().stream().map(chunks::completed).toList();
+                queue.add(records, states.isBacklog(), arrived, states.isBacklog() ? paced(records, then) : then);
+            }
+            case LinkRequest.Tombstones tombstones -> OwnerAnswers.tombstones(context, tombstones, then);
+            case LinkRequest.OfPartition sums -> OwnerAnswers.sums(context, sums, then);
         }
     }
 

@@ -66,7 +66,7 @@ record PurgeRound(Timers timers, List<Destination> stores, long linkSet, IntCons
         for (Destination store : stores) {
             Map<Integer, List<KeySum>> byPartition = new TreeMap<>();
             keys.forEach(key -> byPartition
-                    .computeIfAbsent(key.key().partition(store.partitions()), any -> new ArrayList<>())
+                    .computeIfAbsent(key.key().partition(store.partitions()), _ -> new ArrayList<>())
                     .add(key));
             waiting[0] += byPartition.size();
             byPartition.forEach((partition, asked) ->

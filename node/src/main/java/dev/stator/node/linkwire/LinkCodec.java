@@ -49,43 +49,40 @@ final class LinkCodec {
 
     /** @param frame begins a frame of a type */
     static void write(LinkRequest request, IntFunction<ByteSink> frame) {
-        if (request instanceof LinkRequest.Hello) {
-            var unused = frame.apply(HELLO);
-        } else if (request instanceof LinkRequest.States states) {
-            PageCodec.writeRecords(states.records(), frame.apply(states.isBacklog() ? BACKLOG : STATES));
-        } else if (request instanceof LinkRequest.Chunk chunk) {
-            ByteSink sink = frame.apply(CHUNK).sized(chunk.key().bytes()).int64(chunk.digest());
-            sink.varint(chunk.size()).varint(chunk.offset()).sized(chunk.bytes());
-        } else if (request instanceof LinkRequest.Leaves leaves) {
-            frame.apply(LEAVES).varint(leaves.partition());
-        } else if (request instanceof LinkRequest.Parts parts) {
-            MerkleCodec.writeArc(parts.arc(), frame.apply(PARTS).varint(parts.partition()));
-        } else if (request instanceof LinkRequest.Tombstones question) {
-            ByteSink sink = frame.apply(TOMBSTONES).varint(question.partition()).int64(question.linkSet());
-            MerkleCodec.writeKeySums(question.keys(), sink.int8(MerkleCodec.STEPS.indexOf(question.step())));
-        } else {
-            throw new IllegalStateException("no such request: " + request);
+        switch (request) {
+            case LinkRequest.Hello _ -> {
+                var _ = frame.apply(HELLO);
+            }
+            case LinkRequest.States states ->
+                PageCodec.writeRecords(states.records(), frame.apply(states.isBacklog() ? BACKLOG : STATES));
+            case LinkRequest.Chunk chunk -> {
+                ByteSink sink = frame.apply(CHUNK).sized(chunk.key().bytes()).int64(chunk.digest());
+                sink.varint(chunk.size()).varint(chunk.offset()).sized(chunk.bytes());
+            }
+            case LinkRequest.Leaves leaves -> frame.apply(LEAVES).varint(leaves.partition());
+            case LinkRequest.Parts parts ->
+                MerkleCodec.writeArc(parts.arc(), frame.apply(PARTS).varint(parts.partition()));
+            case LinkRequest.Tombstones question -> {
+                ByteSink sink =
+                        frame.apply(TOMBSTONES).varint(question.partition()).int64(question.linkSet());
+                MerkleCodec.writeKeySums(question.keys(), sink.int8(MerkleCodec.STEPS.indexOf(question.step())));
+            }
         }
     }
 
     static void write(LinkReply reply, IntFunction<ByteSink> frame) {
-        if (reply instanceof LinkReply.Welcome welcome) {
-            writeDetails(welcome.details(), writeProfile(welcome.profile(), frame.apply(WELCOME)));
-        } else if (reply instanceof LinkReply.Received received) {
-            frame.apply(RECEIVED).varint(received.bytes());
-        } else if (reply instanceof LinkReply.Outcomes all) {
-            ByteSink sink = frame.apply(OUTCOMES).varint(all.outcomes().size());
-            all.outcomes().forEach(outcome -> sink.int8(CODES.indexOf(outcome)));
-        } else if (reply instanceof LinkReply.Sums sums) {
-            MerkleCodec.writeLeaves(sums.leaves(), frame.apply(SUMS));
-        } else if (reply instanceof LinkReply.Objections objections) {
-            MerkleCodec.writeKeys(objections.keys(), frame.apply(OBJECTIONS));
-        } else if (reply instanceof LinkReply.Refused refused) {
-            frame.apply(REFUSED).text(refused.reason());
-        } else if (reply instanceof LinkReply.Failed failed) {
-            frame.apply(FAILED).text(failed.reason());
-        } else {
-            throw new IllegalStateException("no such reply: " + reply);
+        switch (reply) {
+            case LinkReply.Welcome welcome ->
+                writeDetails(welcome.details(), writeProfile(welcome.profile(), frame.apply(WELCOME)));
+            case LinkReply.Received received -> frame.apply(RECEIVED).varint(received.bytes());
+            case LinkReply.Outcomes all -> {
+                ByteSink sink = frame.apply(OUTCOMES).varint(all.outcomes().size());
+                all.outcomes().forEach(outcome -> sink.int8(CODES.indexOf(outcome)));
+            }
+            case LinkReply.Sums sums -> MerkleCodec.writeLeaves(sums.leaves(), frame.apply(SUMS));
+            case LinkReply.Objections objections -> MerkleCodec.writeKeys(objections.keys(), frame.apply(OBJECTIONS));
+            case LinkReply.Refused refused -> frame.apply(REFUSED).text(refused.reason());
+            case LinkReply.Failed failed -> frame.apply(FAILED).text(failed.reason());
         }
     }
 

@@ -87,7 +87,7 @@ public final class LinkPort implements LinkNetwork, AutoCloseable {
             for (LinkTarget target : targets) {
                 if (target.clusterId().equals(clusterId)) {
                     retire(clusterId, RENEW_MILLIS);
-                    connections.computeIfAbsent(clusterId, any -> dial(target)).ask(own, request, stampMillis, then);
+                    connections.computeIfAbsent(clusterId, _ -> dial(target)).ask(own, request, stampMillis, then);
                 }
             }
         });

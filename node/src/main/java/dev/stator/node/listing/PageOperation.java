@@ -140,9 +140,7 @@ final class PageOperation {
             long more = key.key().bytes().length + key.state().valueBytes();
             boolean isFull = keys.size() == query.limit() || !keys.isEmpty() && bytes + more > BYTES_MAX;
             if (isFull || !hold(key.state().valueBytes())) {
-                place = keys.size() == before
-                        ? place
-                        : behind(keys.get(keys.size() - 1).key());
+                place = keys.size() == before ? place : behind(keys.getLast().key());
                 return false;
             }
             bytes += more;

@@ -213,7 +213,7 @@ public final class Membership {
 
     /** The sweeps that all members report; empty while this node is no member. */
     Optional<SweepCensus> sweepCensus() {
-        return table.record(self).map(any -> SweepCensus.of(table, self, own.sweep()));
+        return table.record(self).map(_ -> SweepCensus.of(table, self, own.sweep()));
     }
 
     /** A connection to that member works, or no longer works. The member is probed next. */
@@ -252,20 +252,14 @@ public final class Membership {
     }
 
     private void answer(DiskId from, Gossip gossip) {
-        if (gossip instanceof Gossip.Ping ping) {
-            gossipSender.ack(from, ping.id(), ping.sender());
-        } else if (gossip instanceof Gossip.PingRequest request) {
-            probes.probeFor(from, request);
-        } else if (gossip instanceof Gossip.Ack ack) {
-            probes.acked(from, ack);
-        } else if (gossip instanceof Gossip.Nack nack) {
-            probes.nacked(nack);
-        } else if (gossip instanceof Gossip.Digest digest) {
-            pushPull.answer(from, digest);
-        } else if (gossip instanceof Gossip.Differences differences) {
-            pushPull.sendBack(from, differences);
-        } else if (!(gossip instanceof Gossip.News)) {
-            throw new IllegalStateException("no such gossip: " + gossip);
+        switch (gossip) {
+            case Gossip.Ping ping -> gossipSender.ack(from, ping.id(), ping.sender());
+            case Gossip.PingRequest request -> probes.probeFor(from, request);
+            case Gossip.Ack ack -> probes.acked(from, ack);
+            case Gossip.Nack nack -> probes.nacked(nack);
+            case Gossip.Digest digest -> pushPull.answer(from, digest);
+            case Gossip.Differences differences -> pushPull.sendBack(from, differences);
+            case Gossip.News _ -> {}
         }
     }
 

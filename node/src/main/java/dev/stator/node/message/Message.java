@@ -15,13 +15,12 @@ public sealed interface Message permits Request, Reply, RingMessage, PartitionRe
     int AGE_MILLIS_MAX_ON_ARRIVAL = AGE_MILLIS_MAX - 2 * HELD_MILLIS_MAX;
 
     default long valueBytes() {
-        if (this instanceof Request.Write write) {
-            return write.state().valueBytes();
-        } else if (this instanceof Request.Hint hint) {
-            return hint.state().valueBytes();
-        } else if (this instanceof Reply.State state) {
-            return state.state().valueBytes();
-        }
-        return this instanceof Request.Forward forward ? forward.write().bytes().length : 0;
+        return switch (this) {
+            case Request.Write write -> write.state().valueBytes();
+            case Request.Hint hint -> hint.state().valueBytes();
+            case Reply.State state -> state.state().valueBytes();
+            case Request.Forward forward -> forward.write().bytes().length;
+            default -> 0;
+        };
     }
 }

@@ -22,26 +22,21 @@ public sealed interface Request extends Message {
             return null;
         }
         int left = (int) (timeoutMillis() - millis);
-        if (this instanceof Read read) {
-            return new Read(read.id, read.fence, read.key, left, read.digest);
-        } else if (this instanceof Ask ask) {
-            return new Ask(ask.id, ask.fence, ask.key, left);
-        } else if (this instanceof ReadHint read) {
-            return new ReadHint(read.id, read.fence, read.key, left, read.withValues);
-        } else if (this instanceof Write write) {
-            return new Write(write.id, write.fence, write.key, left, write.state, write.isSynced);
-        } else if (this instanceof WriteRun run) {
-            return new WriteRun(run.id, run.fence, left, run.records);
-        } else if (this instanceof Hint hint) {
-            return new Hint(hint.id, hint.fence, hint.key, left, hint.state);
-        } else if (this instanceof Forward it) {
-            int startBy = (int) Math.max(0, it.startByMillis - millis);
-            int waited = (int) (it.waitedMillis + millis);
-            return new Forward(it.id, it.epoch, left, startBy, it.askFirst, it.last, it.asFallback, it.write, waited);
-        } else if (this instanceof Confirm confirm) {
-            return new Confirm(confirm.id, confirm.epoch, confirm.key, left, confirm.forward);
-        }
-        throw new IllegalStateException("no such request: " + this);
+        return switch (this) {
+            case Read read -> new Read(read.id, read.fence, read.key, left, read.digest);
+            case Ask ask -> new Ask(ask.id, ask.fence, ask.key, left);
+            case ReadHint read -> new ReadHint(read.id, read.fence, read.key, left, read.withValues);
+            case Write write -> new Write(write.id, write.fence, write.key, left, write.state, write.isSynced);
+            case WriteRun run -> new WriteRun(run.id, run.fence, left, run.records);
+            case Hint hint -> new Hint(hint.id, hint.fence, hint.key, left, hint.state);
+            case Forward it -> {
+                int startBy = (int) Math.max(0, it.startByMillis - millis);
+                int waited = (int) (it.waitedMillis + millis);
+                yield new Forward(
+                        it.id, it.epoch, left, startBy, it.askFirst, it.last, it.asFallback, it.write, waited);
+            }
+            case Confirm confirm -> new Confirm(confirm.id, confirm.epoch, confirm.key, left, confirm.forward);
+        };
     }
 
     /** A request that a replica serves from its own disk, under the sender's fence. */
@@ -109,7 +104,7 @@ public sealed interface Request extends Message {
         }
 
         public Key lastKey() {
-            return records.get(records.size() - 1).key();
+            return records.getLast().key();
         }
 
         @Override

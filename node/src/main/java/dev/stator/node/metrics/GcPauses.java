@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * Exports the pauses in which the garbage collector stops all threads, and logs the long ones. The JVM reports each
  * pause afterwards on a thread of its own, in whole milliseconds. So this class has no thread and no timer.
  *
- * <p>The JVM does not report the time that threads take to stop, nor the allocation stalls of ZGC, nor before Java 20
- * the remark and cleanup pauses of G1. {@link LoopLag} includes those.
+ * <p>The JVM does not report the time that threads take to stop, nor the allocation stalls of ZGC. {@link LoopLag}
+ * includes those.
  */
 public final class GcPauses extends Collector {
     private static final Logger log = LoggerFactory.getLogger(GcPauses.class);
@@ -51,7 +51,7 @@ public final class GcPauses extends Collector {
         GcPauses pauses = new GcPauses(System::nanoTime);
         for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (reportsPauses(bean.getName()) && bean instanceof NotificationEmitter emitter) {
-                emitter.addNotificationListener((notification, unused) -> pauses.receive(notification), null, null);
+                emitter.addNotificationListener((notification, _) -> pauses.receive(notification), null, null);
             }
         }
         return pauses;

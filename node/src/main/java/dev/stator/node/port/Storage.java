@@ -120,9 +120,7 @@ public interface Storage {
         record Page(List<Entry> entries, boolean isLast) implements Scan {
             /** The key behind which the scan goes on; empty for the last page. */
             public Optional<Key> resumeAfter() {
-                return isLast
-                        ? Optional.empty()
-                        : Optional.of(entries.get(entries.size() - 1).key());
+                return isLast ? Optional.empty() : Optional.of(entries.getLast().key());
             }
 
             public long valueBytes() {

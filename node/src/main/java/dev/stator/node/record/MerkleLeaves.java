@@ -246,7 +246,7 @@ public final class MerkleLeaves implements RecordCompanion {
 
     @Override
     public void dropApplied(int partition) {
-        dropping.remove((Integer) partition);
+        dropping.remove(/* element */ (Integer) partition);
         applied(partition);
     }
 

@@ -219,18 +219,20 @@ final class RocksStorage implements Storage {
     }
 
     private QueuedWrite.Encoded encoded(Change change) {
-        if (change instanceof Change.Put put) {
-            byte[] key = RecordKey.of(put.key());
-            return new QueuedWrite.Encoded(Family.of(put.table()), key, encoded(put.record()));
-        } else if (change instanceof Change.PutLeaf leaf) {
-            return new QueuedWrite.Encoded(Family.LEAVES, LeafKey.of(leaf.leaf()), LeafKey.encoded(leaf.sum()));
-        } else if (change instanceof Change.Drop drop) {
-            byte[] key = RecordKey.of(drop.key());
-            return new QueuedWrite.Encoded(Family.of(drop.table()), key, null);
-        } else if (change instanceof Change.PutNote note) {
-            return new QueuedWrite.Encoded(Family.NOTES, NoteKey.of(note.name()), note.value());
-        }
-        throw new IllegalStateException("no such change: " + change);
+        return switch (change) {
+            case Change.Put put -> {
+                byte[] key = RecordKey.of(put.key());
+                yield new QueuedWrite.Encoded(Family.of(put.table()), key, encoded(put.record()));
+            }
+            case Change.PutLeaf leaf ->
+                new QueuedWrite.Encoded(Family.LEAVES, LeafKey.of(leaf.leaf()), LeafKey.encoded(leaf.sum()));
+            case Change.Drop drop -> {
+                byte[] key = RecordKey.of(drop.key());
+                yield new QueuedWrite.Encoded(Family.of(drop.table()), key, null);
+            }
+            case Change.PutNote note -> new QueuedWrite.Encoded(Family.NOTES, NoteKey.of(note.name()), note.value());
+            default -> throw new IllegalStateException("no such change: " + change);
+        };
     }
 
     /** Encodes a record. Small records share one sink, which saves an array for each. */

@@ -292,7 +292,7 @@ final class IncomingTransfer {
     private static Optional<Key> lastOf(Reply.Page page) {
         return page.records().isEmpty()
                 ? Optional.empty()
-                : Optional.of(page.records().get(page.records().size() - 1).key());
+                : Optional.of(page.records().getLast().key());
     }
 
     /** Merges the run of a page that begins at {@code from}, and then the next one. */

@@ -82,7 +82,7 @@ public record CausalContext(DottedSet dots, List<KnownWrite> writes) {
     CausalContext acknowledging(List<KnownWrite> found) {
         DottedSet next =
                 dots.union(DottedSet.ofDots(found.stream().map(KnownWrite::dot).toList()));
-        Dot last = found.get(found.size() - 1).dot();
+        Dot last = found.getLast().dot();
         return new CausalContext(next.withCloudAtMost(ACK_CLOUD_MAX, last), writesAnd(found));
     }
 

@@ -60,7 +60,7 @@ final class CompactJson {
         SortedMap<String, List<String>> byName = new TreeMap<>();
         for (String object : objects) {
             members(object)
-                    .forEach((name, value) -> byName.computeIfAbsent(name, any -> new ArrayList<>(2))
+                    .forEach((name, value) -> byName.computeIfAbsent(name, _ -> new ArrayList<>(2))
                             .add(value));
         }
         SortedMap<String, String> result = new TreeMap<>();

@@ -224,7 +224,7 @@ public record FieldChange(KeyState base, CausalContext context, List<Sibling> ad
     private static List<Sibling> oldest(Map<FieldWrite, Sibling> made, List<Version> kept, Set<Dot> replaced) {
         List<Sibling> all = new ArrayList<>(made.values());
         if (made.size() + kept.size() <= FIELDS_MAX) {
-            return all;
+            return List.copyOf(all);
         }
         kept.forEach(version -> all.add(version.sibling()));
         all.sort(Comparator.comparingLong(Sibling::time));

@@ -72,7 +72,7 @@ public final class FieldObject {
             } else if (sibling.role() == FieldRole.FIELD) {
                 FieldWrite write = FieldWrite.of(sibling);
                 if (outdated.get(write) != FieldRole.REMOVED) {
-                    fields.computeIfAbsent(write.name(), any -> new ArrayList<>(1))
+                    fields.computeIfAbsent(write.name(), _ -> new ArrayList<>(1))
                             .add(version);
                     bytesAtMost += 3 * write.name().length() + 4 + (sibling.hasBytes() ? sibling.size() : 0);
                     include(version);

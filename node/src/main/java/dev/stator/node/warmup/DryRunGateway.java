@@ -51,7 +51,7 @@ final class DryRunGateway implements Gateway {
         } else if (!passesNext()) {
             then.accept(new ReadOutcome.Answer(lastWritten));
         } else {
-            kernel.get(key, timeoutMillis, absent -> then.accept(new ReadOutcome.Answer(lastWritten)));
+            kernel.get(key, timeoutMillis, _ -> then.accept(new ReadOutcome.Answer(lastWritten)));
         }
     }
 

@@ -10,7 +10,7 @@ record Backoff(int minMillis, int maxMillis) {
      * @param chance in [0, 1); it keeps the peers of a node that returns from dialling all at once
      */
     long millis(int failures, double chance) {
-        long whole = Math.min(maxMillis, (long) minMillis << Math.min(20, Math.max(0, failures - 1)));
+        long whole = Math.min(maxMillis, (long) minMillis << Math.clamp(failures - 1, 0, 20));
         return Math.max(1, Math.round(whole * (1 - chance / 2)));
     }
 }

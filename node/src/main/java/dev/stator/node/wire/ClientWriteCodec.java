@@ -90,16 +90,12 @@ final class ClientWriteCodec {
     }
 
     private static int codeOf(Operation operation) {
-        if (operation instanceof Operation.Put) {
-            return PUT;
-        } else if (operation instanceof Operation.Delete) {
-            return DELETE;
-        } else if (operation instanceof Operation.MergePatch || operation instanceof Operation.WholeObject) {
-            return operation.renews() ? RENEWING_PATCH : PATCH;
-        } else if (operation instanceof Operation.Touch) {
-            return TOUCH;
-        }
-        throw new IllegalStateException("no such operation: " + operation);
+        return switch (operation) {
+            case Operation.Put _ -> PUT;
+            case Operation.Delete _ -> DELETE;
+            case Operation.MergePatch _, Operation.WholeObject _ -> operation.renews() ? RENEWING_PATCH : PATCH;
+            case Operation.Touch _ -> TOUCH;
+        };
     }
 
     private static Operation operationOf(int code, VersionType type) {
@@ -127,40 +123,38 @@ final class ClientWriteCodec {
     }
 
     static void writeOutcome(WriteOutcome outcome, ByteSink sink) {
-        if (outcome instanceof WriteOutcome.Written written) {
-            sink.int8(written.renewedUntil() == 0 ? WRITTEN : RENEWED);
-            ContextToken.writeContext(written.context(), sink);
-            sink.int64(written.identity().bits()).varint(written.siblings());
-            sink.varint(written.owners()).varint(written.hinted()).varint(written.required());
-            if (written.renewedUntil() != 0) {
-                sink.int64(written.renewedUntil());
+        switch (outcome) {
+            case WriteOutcome.Written written -> {
+                sink.int8(written.renewedUntil() == 0 ? WRITTEN : RENEWED);
+                ContextToken.writeContext(written.context(), sink);
+                sink.int64(written.identity().bits()).varint(written.siblings());
+                sink.varint(written.owners()).varint(written.hinted()).varint(written.required());
+                if (written.renewedUntil() != 0) {
+                    sink.int64(written.renewedUntil());
+                }
             }
-        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
-            sink.int8(NOTHING_TO_RENEW);
-        } else if (outcome instanceof WriteOutcome.NothingToDelete nothing) {
-            sink.int8(NOTHING_TO_DELETE).varint(nothing.asked());
-        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
-            sink.int8(CONDITION_FAILED);
-        } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
-            sink.int8(TOO_MANY_SIBLINGS).varint(tooMany.siblings()).varint(tooMany.bytes());
-        } else if (outcome instanceof WriteOutcome.ContextOutdated) {
-            sink.int8(TOO_MANY_SIBLINGS).varint(0).varint(0); // an older release also tells its client to get the key
-        } else if (outcome instanceof WriteOutcome.Rejected rejected) {
-            sink.int8(REJECTED).int8(WHYS.indexOf(rejected.why()));
-            sink.varint(rejected.available()).varint(rejected.required());
-        } else if (outcome instanceof WriteOutcome.Indeterminate indeterminate) {
-            sink.int8(INDETERMINATE).varint(indeterminate.acks()).varint(indeterminate.required());
-        } else if (outcome instanceof WriteOutcome.PlainValue) {
-            sink.int8(PLAIN_VALUE);
-        } else if (outcome instanceof WriteOutcome.NoPatches) {
-            sink.int8(NO_PATCHES);
-        } else if (outcome instanceof WriteOutcome.ObjectTooLarge large) {
-            sink.int8(OBJECT_TOO_LARGE)
-                    .varint(large.fields())
-                    .varint(large.bytes())
-                    .varint(large.bytesMax());
-        } else {
-            throw new IllegalStateException("no such outcome: " + outcome);
+            case WriteOutcome.NothingToRenew _ -> sink.int8(NOTHING_TO_RENEW);
+            case WriteOutcome.NothingToDelete nothing ->
+                sink.int8(NOTHING_TO_DELETE).varint(nothing.asked());
+            case WriteOutcome.ConditionFailed _ -> sink.int8(CONDITION_FAILED);
+            case WriteOutcome.TooManySiblings tooMany ->
+                sink.int8(TOO_MANY_SIBLINGS).varint(tooMany.siblings()).varint(tooMany.bytes());
+            case WriteOutcome.ContextOutdated _ ->
+                // an older release also tells its client to get the key
+                sink.int8(TOO_MANY_SIBLINGS).varint(0).varint(0);
+            case WriteOutcome.Rejected rejected -> {
+                sink.int8(REJECTED).int8(WHYS.indexOf(rejected.why()));
+                sink.varint(rejected.available()).varint(rejected.required());
+            }
+            case WriteOutcome.Indeterminate indeterminate ->
+                sink.int8(INDETERMINATE).varint(indeterminate.acks()).varint(indeterminate.required());
+            case WriteOutcome.PlainValue _ -> sink.int8(PLAIN_VALUE);
+            case WriteOutcome.NoPatches _ -> sink.int8(NO_PATCHES);
+            case WriteOutcome.ObjectTooLarge large ->
+                sink.int8(OBJECT_TOO_LARGE)
+                        .varint(large.fields())
+                        .varint(large.bytes())
+                        .varint(large.bytesMax());
         }
     }
 

@@ -28,26 +28,26 @@ public final class MerkleCodec {
     private MerkleCodec() {}
 
     static void writeRequest(MerkleRequest request, ByteSink sink) {
-        if (request instanceof MerkleRequest.CompareLeaves leaves) {
-            writeSum(leaves.root(), sink);
-        } else if (request instanceof MerkleRequest.CompareParts parts) {
-            writeArc(parts.arc(), sink).flag(parts.isSynced());
-        } else if (request instanceof MerkleRequest.CompareKeys stretch) {
-            sink.varint(stretch.leaf()).flag(stretch.reachesEnd());
-            writeKey(stretch.after(), sink);
-            writeKeySums(stretch.keys(), sink);
-            stretch.arc().ifPresent(arc -> writeArc(arc, sink));
-        } else if (request instanceof MerkleRequest.CompareTombstones tombstones) {
-            writeKeySums(tombstones.keys(), sink);
-            if (tombstones.linkSet() != 0) { // a store has links only when all of its nodes read this
-                sink.int64(tombstones.linkSet()).int8(STEPS.indexOf(tombstones.step()));
+        switch (request) {
+            case MerkleRequest.CompareLeaves leaves -> writeSum(leaves.root(), sink);
+            case MerkleRequest.CompareParts parts -> writeArc(parts.arc(), sink).flag(parts.isSynced());
+            case MerkleRequest.CompareKeys stretch -> {
+                sink.varint(stretch.leaf()).flag(stretch.reachesEnd());
+                writeKey(stretch.after(), sink);
+                writeKeySums(stretch.keys(), sink);
+                stretch.arc().ifPresent(arc -> writeArc(arc, sink));
             }
-        } else if (request instanceof MerkleRequest.ComparePast past) {
-            sink.sized(past.key().bytes());
-            writeSum(past.sum(), sink);
-            StateCodec.writeDots(past.past(), sink.flag(past.isForGood()));
-        } else {
-            throw new IllegalStateException("no such request: " + request);
+            case MerkleRequest.CompareTombstones tombstones -> {
+                writeKeySums(tombstones.keys(), sink);
+                if (tombstones.linkSet() != 0) { // a store has links only when all of its nodes read this
+                    sink.int64(tombstones.linkSet()).int8(STEPS.indexOf(tombstones.step()));
+                }
+            }
+            case MerkleRequest.ComparePast past -> {
+                sink.sized(past.key().bytes());
+                writeSum(past.sum(), sink);
+                StateCodec.writeDots(past.past(), sink.flag(past.isForGood()));
+            }
         }
     }
 

@@ -211,58 +211,52 @@ public final class MessageCodec {
         if (isFurtherRequest(message)) {
             sink.int8(message instanceof Request.WriteRun ? WRITE_RUN : PAGE_REQUEST_WITH_DIGESTS);
         }
-        if (message instanceof Request request) {
-            writeRequest(request, sink);
-        } else if (message instanceof Reply reply) {
-            writeReply(reply, sink);
-        } else if (message instanceof RingMessage.Announce announce) {
-            sink.varint(announce.epoch()).int64(announce.hash());
-        } else if (message instanceof RingMessage.Pull pull) {
-            sink.varint(pull.epoch());
-        } else if (message instanceof RingMessage.Push push) {
-            sink.raw(RingStateCodec.encode(push.ring()));
-        } else if (message instanceof PartitionRequest question) {
-            writeQuestion(question, sink);
-        } else if (message instanceof Gossip gossip) {
-            GossipCodec.write(gossip, sink);
-        } else {
-            throw new IllegalStateException("no such message: " + message);
+        switch (message) {
+            case Request request -> writeRequest(request, sink);
+            case Reply reply -> writeReply(reply, sink);
+            case RingMessage.Announce announce -> sink.varint(announce.epoch()).int64(announce.hash());
+            case RingMessage.Pull pull -> sink.varint(pull.epoch());
+            case RingMessage.Push push -> sink.raw(RingStateCodec.encode(push.ring()));
+            case PartitionRequest question -> writeQuestion(question, sink);
+            case Gossip gossip -> GossipCodec.write(gossip, sink);
         }
     }
 
     private static void writeRequest(Request request, ByteSink sink) {
         sink.int64(request.id().bits()).varint(Math.max(0, request.timeoutMillis()));
-        if (request instanceof Request.ToReplica toReplica) {
-            sink.varint(toReplica.fence().epoch()).varint(toReplica.fence().placementVersion());
-            if (request instanceof Request.WriteRun run) {
-                PageCodec.writeRecords(run.records(), sink);
-                return;
-            }
-            sink.sized(request.key().bytes());
-            if (request instanceof Request.Read read) {
-                sink.int64(read.digest());
-            } else if (request instanceof Request.ReadHint read) {
-                sink.flag(read.withValues());
-            } else if (request instanceof Request.Write write) {
-                sink.flag(write.isSynced());
-                StateCodec.write(write.state(), sink);
-            } else if (request instanceof Request.Hint hint) {
-                StateCodec.write(hint.state(), sink);
-            }
-        } else if (request instanceof Request.Forward forward) {
-            sink.varint(forward.epoch()).varint(Math.max(0, forward.startByMillis()));
-            sink.int8((forward.askFirst() ? ASK_FIRST : 0)
-                    | (forward.last() ? LAST : 0)
-                    | (forward.asFallback() ? AS_FALLBACK : 0)
-                    | (hasWaited(forward) ? HAS_WAITED : 0));
-            ClientWriteCodec.writeWrite(forward.write(), sink);
-            if (hasWaited(forward)) {
-                sink.varint(forward.waitedMillis());
-            }
-        } else if (request instanceof Request.Confirm confirm) {
-            sink.varint(confirm.epoch())
-                    .sized(confirm.key().bytes())
-                    .int64(confirm.forward().bits());
+        switch (request) {
+            case Request.ToReplica toReplica -> writeToReplica(toReplica, sink);
+            case Request.Forward forward -> writeForward(forward, sink);
+            case Request.Confirm confirm ->
+                sink.varint(confirm.epoch())
+                        .sized(confirm.key().bytes())
+                        .int64(confirm.forward().bits());
+        }
+    }
+
+    private static void writeToReplica(Request.ToReplica request, ByteSink sink) {
+        sink.varint(request.fence().epoch()).varint(request.fence().placementVersion());
+        switch (request) {
+            case Request.Ask ask -> sink.sized(ask.key().bytes());
+            case Request.Read read -> sink.sized(read.key().bytes()).int64(read.digest());
+            case Request.ReadHint read -> sink.sized(read.key().bytes()).flag(read.withValues());
+            case Request.Write write ->
+                StateCodec.write(write.state(), sink.sized(write.key().bytes()).flag(write.isSynced()));
+            case Request.Hint hint ->
+                StateCodec.write(hint.state(), sink.sized(hint.key().bytes()));
+            case Request.WriteRun run -> PageCodec.writeRecords(run.records(), sink);
+        }
+    }
+
+    private static void writeForward(Request.Forward forward, ByteSink sink) {
+        sink.varint(forward.epoch()).varint(Math.max(0, forward.startByMillis()));
+        sink.int8((forward.askFirst() ? ASK_FIRST : 0)
+                | (forward.last() ? LAST : 0)
+                | (forward.asFallback() ? AS_FALLBACK : 0)
+                | (hasWaited(forward) ? HAS_WAITED : 0));
+        ClientWriteCodec.writeWrite(forward.write(), sink);
+        if (hasWaited(forward)) {
+            sink.varint(forward.waitedMillis());
         }
     }
 
@@ -270,35 +264,29 @@ public final class MessageCodec {
         sink.int64(question.id().bits());
         sink.varint(question.fence().epoch()).varint(question.fence().placementVersion());
         sink.varint(question.partition());
-        if (question instanceof MerkleRequest tree) {
-            MerkleCodec.writeRequest(tree, sink);
-        } else if (question instanceof PageRequest page) {
-            PageCodec.writeRequest(page, sink);
-        } else if (question instanceof KeysRequest keys) {
-            PageCodec.writeRequest(keys, sink);
+        switch (question) {
+            case MerkleRequest tree -> MerkleCodec.writeRequest(tree, sink);
+            case PageRequest page -> PageCodec.writeRequest(page, sink);
+            case KeysRequest keys -> PageCodec.writeRequest(keys, sink);
         }
     }
 
     private static void writeReply(Reply reply, ByteSink sink) {
         sink.int64(reply.id().bits());
-        if (reply instanceof Reply.State state) {
-            StateCodec.write(state.state(), sink);
-        } else if (reply instanceof Reply.Refused refused) {
-            sink.int8(REASONS.indexOf(refused.reason())).varint(refused.epoch());
-        } else if (reply instanceof Reply.NotMe notMe) {
-            sink.int8(REASONS.indexOf(notMe.reason())).varint(notMe.epoch());
-        } else if (reply instanceof Reply.Outcome outcome) {
-            ClientWriteCodec.writeOutcome(outcome.outcome(), sink);
-        } else if (reply instanceof Reply.Leaves leaves) {
-            MerkleCodec.writeLeaves(leaves.sums(), sink);
-        } else if (reply instanceof Reply.Differences differences) {
-            MerkleCodec.writeKeys(differences.keys(), MerkleCodec.writeKey(differences.upTo(), sink));
-        } else if (reply instanceof Reply.Objections objections) {
-            MerkleCodec.writeKeys(objections.keys(), sink.varint(objections.sweep()));
-        } else if (reply instanceof Reply.Page page) {
-            PageCodec.writeRecords(page.records(), sink.flag(page.isLast()));
-        } else if (reply instanceof Reply.Keys keys) {
-            PageCodec.writeRecords(keys.records(), MerkleCodec.writeKey(keys.upTo(), sink));
+        switch (reply) {
+            case Reply.Same _, Reply.Kept _, Reply.NeedWhole _ -> {}
+            case Reply.State state -> StateCodec.write(state.state(), sink);
+            case Reply.Refused refused ->
+                sink.int8(REASONS.indexOf(refused.reason())).varint(refused.epoch());
+            case Reply.NotMe notMe -> sink.int8(REASONS.indexOf(notMe.reason())).varint(notMe.epoch());
+            case Reply.Outcome outcome -> ClientWriteCodec.writeOutcome(outcome.outcome(), sink);
+            case Reply.Leaves leaves -> MerkleCodec.writeLeaves(leaves.sums(), sink);
+            case Reply.Differences differences ->
+                MerkleCodec.writeKeys(differences.keys(), MerkleCodec.writeKey(differences.upTo(), sink));
+            case Reply.Objections objections ->
+                MerkleCodec.writeKeys(objections.keys(), sink.varint(objections.sweep()));
+            case Reply.Page page -> PageCodec.writeRecords(page.records(), sink.flag(page.isLast()));
+            case Reply.Keys keys -> PageCodec.writeRecords(keys.records(), MerkleCodec.writeKey(keys.upTo(), sink));
         }
     }
 

@@ -108,7 +108,7 @@ final class OpenApiFile {
         if (isBinary && path.equals("/v1/keys") && !target.matches(".*[?&]key=.*")) {
             body.lines().forEach(line -> violations.addAll(violations(line, "KeyLine")));
         }
-        return violations;
+        return List.copyOf(violations);
     }
 
     /** Returns the path as the file names it. A key is the rest of the path, which OpenAPI cannot express. */
@@ -144,7 +144,15 @@ final class OpenApiFile {
 
     private static List<String> messages(ValidationReport report) {
         return report.getMessages().stream()
-                .map(ValidationReport.Message::getMessage)
+                .map(message -> pointer(message) + message.getMessage())
                 .toList();
+    }
+
+    /** Names the field of the body that a message is about, as in "/epoch: ". */
+    private static String pointer(ValidationReport.Message message) {
+        return message.getContext()
+                .flatMap(ValidationReport.MessageContext::getPointers)
+                .map(pointers -> pointers.getInstance() + ": ")
+                .orElse("");
     }
 }

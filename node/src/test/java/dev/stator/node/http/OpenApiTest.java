@@ -102,7 +102,7 @@ final class OpenApiTest extends BothVersions {
     void unknownProblemTypeIsAViolation() throws Exception {
         HttpResponse<String> answer = send("GET", "/v1/keys/carts/7");
 
-        assertThat(violationsAfterReplacing(answer, "not-found", "mislaid")).contains("mislaid");
+        assertThat(violationsAfterReplacing(answer, "not-found", "mislaid")).contains("/type: ", "enumeration");
     }
 
     @Test

@@ -76,8 +76,7 @@ class WriteTableTest extends BothVersions {
     }
 
     @Test
-    void putThatExpectsContinueIsApplied()
-            throws Exception { // refusals: ConnectionTest, for Java 17's client may wait on
+    void putThatExpectsContinueIsApplied() throws Exception {
         HttpRequest.Builder fits = servers.request("/v1/keys/cart").PUT(BodyPublishers.ofString("milk"));
 
         assertThat(send(fits.expectContinue(true)).statusCode()).isEqualTo(204);

@@ -34,28 +34,28 @@ class DamagedOnTheWayTest {
     }
 
     private static Message damaged(Message message) {
-        if (message instanceof Reply.State answer) {
-            return new Reply.State(answer.id(), damaged(answer.state()));
-        } else if (message instanceof Request.Forward forward) {
-            return new Request.Forward(
-                    forward.id(),
-                    forward.epoch(),
-                    forward.timeoutMillis(),
-                    forward.startByMillis(),
-                    forward.askFirst(),
-                    forward.last(),
-                    forward.asFallback(),
-                    damaged(forward.write()));
-        } else if (message instanceof Request.Write write) {
-            return new Request.Write(
-                    write.id(),
-                    write.fence(),
-                    write.key(),
-                    write.timeoutMillis(),
-                    damaged(write.state()),
-                    write.isSynced());
-        }
-        throw new AssertionError("no value in " + message);
+        return switch (message) {
+            case Reply.State answer -> new Reply.State(answer.id(), damaged(answer.state()));
+            case Request.Forward forward ->
+                new Request.Forward(
+                        forward.id(),
+                        forward.epoch(),
+                        forward.timeoutMillis(),
+                        forward.startByMillis(),
+                        forward.askFirst(),
+                        forward.last(),
+                        forward.asFallback(),
+                        damaged(forward.write()));
+            case Request.Write write ->
+                new Request.Write(
+                        write.id(),
+                        write.fence(),
+                        write.key(),
+                        write.timeoutMillis(),
+                        damaged(write.state()),
+                        write.isSynced());
+            default -> throw new AssertionError("no value in " + message);
+        };
     }
 
     static KeyState damaged(KeyState state) {

@@ -149,7 +149,7 @@ class ObjectContextStoriesTest extends PatchStories {
     void objectThatIsWrittenWholeKeepsTheFieldTombstonesOfOneWrite(boolean withContext) {
         for (int i = 0; i < 60; i++) {
             Optional<CausalContext> seen =
-                    Optional.of(CausalContext.of(b.got())).filter(any -> withContext);
+                    Optional.of(CausalContext.of(b.got())).filter(_ -> withContext);
             List.of(a, c, d)
                     .get(i % 3)
                     .written(write(Spelled.WHOLE_OBJECT, "{'value':" + fields(0, 20, "" + i) + "}", seen));

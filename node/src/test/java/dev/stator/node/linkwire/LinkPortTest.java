@@ -155,9 +155,7 @@ class LinkPortTest {
         assertThat(eu.ask("us", new LinkRequest.Hello())).isEqualTo(us.reply);
         us.reply = new LinkReply.Received(5);
         assertThat(eu.ask("us", chunk)).isEqualTo(us.reply);
-        assertThat(us.served.get(us.served.size() - 1).get(2))
-                .usingRecursiveComparison()
-                .isEqualTo(chunk);
+        assertThat(us.served.getLast().get(2)).usingRecursiveComparison().isEqualTo(chunk);
     }
 
     @Test

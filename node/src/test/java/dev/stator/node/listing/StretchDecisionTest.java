@@ -76,6 +76,6 @@ class StretchDecisionTest {
         return new Reply.Keys(
                 new RequestId(1),
                 records,
-                text.endsWith("|") ? Optional.of(records.get(records.size() - 1).key()) : Optional.empty());
+                text.endsWith("|") ? Optional.of(records.getLast().key()) : Optional.empty());
     }
 }

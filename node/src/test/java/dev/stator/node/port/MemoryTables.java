@@ -58,21 +58,18 @@ public final class MemoryTables {
 
     public void apply(List<Change> batch) {
         for (Change change : batch) {
-            if (change instanceof Change.Put put) {
-                table(put.table()).put(put.key(), put.record());
-            } else if (change instanceof Change.Drop drop) {
-                table(drop.table()).remove(drop.key());
-            } else if (change instanceof Change.DropPartition drop) {
-                Span span = drop.span();
-                table(Table.RECORDS).keySet().removeIf(span::contains);
-                leaves.remove(drop.partition());
-            } else if (change instanceof Change.PutLeaf leaf) {
-                leaves.computeIfAbsent(leaf.leaf().partition(), partition -> new TreeMap<>())
-                        .put(leaf.leaf().leaf(), leaf.sum());
-            } else if (change instanceof Change.PutNote note) {
-                notes.put(note.name(), note.value());
-            } else {
-                throw new IllegalStateException("no such change: " + change);
+            switch (change) {
+                case Change.Put put -> table(put.table()).put(put.key(), put.record());
+                case Change.Drop drop -> table(drop.table()).remove(drop.key());
+                case Change.DropPartition drop -> {
+                    Span span = drop.span();
+                    table(Table.RECORDS).keySet().removeIf(span::contains);
+                    leaves.remove(drop.partition());
+                }
+                case Change.PutLeaf leaf ->
+                    leaves.computeIfAbsent(leaf.leaf().partition(), partition -> new TreeMap<>())
+                            .put(leaf.leaf().leaf(), leaf.sum());
+                case Change.PutNote note -> notes.put(note.name(), note.value());
             }
         }
     }

@@ -101,7 +101,7 @@ class MerkleLeavesTest {
         for (int i = 0; i < 11_000; i++) {
             Key key = Key.of("k" + i);
             StoredRecord record = next(StoredRecord.ABSENT, i, false, true, new Actor(1, 1));
-            records.take(key, RecordReader.ifFound(absent -> records.write(key, record, Storage.Progress.UNWATCHED)));
+            records.take(key, RecordReader.ifFound(_ -> records.write(key, record, Storage.Progress.UNWATCHED)));
         }
         storage.settle();
         count.beginPage();

@@ -248,7 +248,7 @@ class IndexesTest extends OpenEngine {
         List<Key> keys = new ArrayList<>();
         Storage.Scan.Page page;
         do {
-            Key after = keys.isEmpty() ? null : keys.get(keys.size() - 1);
+            Key after = keys.isEmpty() ? null : keys.getLast();
             CompletableFuture<Storage.Scan> scanned = new CompletableFuture<>();
             shard.onLoop(() -> {
                 Storage.Wanted wanted = new Storage.Wanted(Optional.of(prefix), false);

@@ -175,8 +175,7 @@ class MetadataTest extends OpenEngine {
         List<Storage.Entry> entries = new ArrayList<>();
         Storage.Scan.Page page;
         do {
-            Key after =
-                    entries.isEmpty() ? null : entries.get(entries.size() - 1).key();
+            Key after = entries.isEmpty() ? null : entries.getLast().key();
             CompletableFuture<Storage.Scan> scanned = new CompletableFuture<>();
             shard.onLoop(() -> {
                 shard.storage()

@@ -148,9 +148,7 @@ class TablesTest extends OpenEngine {
                                 scan -> then.accept((Storage.Scan.Page) scan)));
                 assertThat(page.entries()).hasSizeLessThanOrEqualTo(7);
                 scanned.addAll(page.entries());
-                after = scanned.isEmpty()
-                        ? null
-                        : scanned.get(scanned.size() - 1).key();
+                after = scanned.isEmpty() ? null : scanned.getLast().key();
             } while (!page.isLast());
 
             assertThat(scanned)

@@ -55,7 +55,7 @@ final class AckedWrites implements Checker {
                 checkDurable(one);
             }
             checkContext(one);
-            acked.computeIfAbsent(operation.key(), any -> new ArrayList<>()).add(one);
+            acked.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(one);
         } else if (operation.read() instanceof ReadOutcome.Answer answer
                 && cluster.swarm().readsSeeWrites()) {
             for (Acked one : acked.getOrDefault(operation.key(), List.of())) {

@@ -74,7 +74,7 @@ class AllDisksBackTest {
                     put(key, chance.oneOf(cluster.members()));
                 }
             }
-            SimNode newest = order.get(order.size() - 1);
+            SimNode newest = order.getLast();
 
             order.forEach(SimNode::restoreSnapshot);
             Map<SimNode, Map<Key, StoredRecord>> before = disks();

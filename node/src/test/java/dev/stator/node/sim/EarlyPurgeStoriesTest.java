@@ -60,7 +60,7 @@ class EarlyPurgeStoriesTest extends LinkStories {
                 .toList();
         assertThat(stays).hasSize(3 * 90).allMatch(minutes -> minutes >= 60 && minutes <= 180);
         assertThat(byHalfHour.values()).allMatch(count -> count <= 3 * 30);
-        System.out.println("minutes from expiry to purge: " + stays.get(0) + " to " + stays.get(stays.size() - 1)
+        System.out.println("minutes from expiry to purge: " + stays.get(0) + " to " + stays.getLast()
                 + "; purges by half hour: " + byHalfHour);
     }
 

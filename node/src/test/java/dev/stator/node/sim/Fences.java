@@ -40,7 +40,7 @@ final class Fences implements Checker {
         if (message instanceof Request.ToReplica request) {
             Fence fence = request.fence();
             Asked asked =
-                    exchanges.computeIfAbsent(new Exchange(from, to, request.id()), any -> new Asked(fence.epoch()));
+                    exchanges.computeIfAbsent(new Exchange(from, to, request.id()), _ -> new Asked(fence.epoch()));
             asked.mayBeServed |= mayServe(to, request.fence(), request.key());
         } else if (message instanceof MerkleRequest request) {
             Fence fence = request.fence();

@@ -35,28 +35,35 @@ final class FlippedBits {
      * value. Other parts of a message have no checksum in memory, so their bits are not flipped.
      */
     static Optional<Message> ofValue(Message message, Chance chance) {
-        if (message instanceof Request.Write write) {
-            return ofState(write.state(), chance)
-                    .map(state -> new Request.Write(
-                            write.id(), write.fence(), write.key(), write.timeoutMillis(), state, write.isSynced()));
-        } else if (message instanceof Request.Hint hint) {
-            return ofState(hint.state(), chance)
-                    .map(state -> new Request.Hint(hint.id(), hint.fence(), hint.key(), hint.timeoutMillis(), state));
-        } else if (message instanceof Reply.State answer) {
-            return ofState(answer.state(), chance).map(state -> new Reply.State(answer.id(), state));
-        } else if (message instanceof Request.Forward forward
-                && !forward.write().isDelete()) {
-            return Optional.of(new Request.Forward(
-                    forward.id(),
-                    forward.epoch(),
-                    forward.timeoutMillis(),
-                    forward.startByMillis(),
-                    forward.askFirst(),
-                    forward.last(),
-                    forward.asFallback(),
-                    ofWrite(forward.write(), chance)));
-        }
-        return Optional.empty();
+        return switch (message) {
+            case Request.Write write ->
+                ofState(write.state(), chance)
+                        .map(state -> new Request.Write(
+                                write.id(),
+                                write.fence(),
+                                write.key(),
+                                write.timeoutMillis(),
+                                state,
+                                write.isSynced()));
+            case Request.Hint hint ->
+                ofState(hint.state(), chance)
+                        .map(state ->
+                                new Request.Hint(hint.id(), hint.fence(), hint.key(), hint.timeoutMillis(), state));
+            case Reply.State answer ->
+                ofState(answer.state(), chance).map(state -> new Reply.State(answer.id(), state));
+            case Request.Forward forward
+            when !forward.write().isDelete() ->
+                Optional.of(new Request.Forward(
+                        forward.id(),
+                        forward.epoch(),
+                        forward.timeoutMillis(),
+                        forward.startByMillis(),
+                        forward.askFirst(),
+                        forward.last(),
+                        forward.asFallback(),
+                        ofWrite(forward.write(), chance)));
+            default -> Optional.empty();
+        };
     }
 
     private static ClientWrite ofWrite(ClientWrite write, Chance chance) {

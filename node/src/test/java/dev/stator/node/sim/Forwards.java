@@ -76,7 +76,7 @@ final class Forwards implements Checker {
     }
 
     private Permission permission(SimNode node, UserWrite write) {
-        return permissions.computeIfAbsent(new Task(node, write, node.generation()), any -> new Permission());
+        return permissions.computeIfAbsent(new Task(node, write, node.generation()), _ -> new Permission());
     }
 
     @Override
@@ -113,7 +113,7 @@ final class Forwards implements Checker {
         for (Version version : after.state().live()) {
             // a version that an earlier generation lost with power may return to a record that still names its actor
             boolean isSeenFirst =
-                    seen.computeIfAbsent(key, any -> new HashSet<>()).add(version.dot());
+                    seen.computeIfAbsent(key, _ -> new HashSet<>()).add(version.dot());
             if (isSeenFirst && version.dot().actor().equals(after.localActor())) {
                 checkMade(node, key, writeOf(version.sibling().identity()));
             }

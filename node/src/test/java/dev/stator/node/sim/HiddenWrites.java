@@ -63,7 +63,7 @@ final class HiddenWrites implements Checker {
     }
 
     private static List<Acknowledged> of(Key key, Map<Key, List<Acknowledged>> writes) {
-        return writes.computeIfAbsent(key, any -> new ArrayList<>());
+        return writes.computeIfAbsent(key, _ -> new ArrayList<>());
     }
 
     /**

@@ -58,7 +58,7 @@ final class History {
 
     /** Counts an event, to show that rare paths ran. */
     void count(String what) {
-        counts.computeIfAbsent(what, any -> new long[1])[0]++;
+        counts.computeIfAbsent(what, _ -> new long[1])[0]++;
     }
 
     Map<String, long[]> counts() {

@@ -58,7 +58,7 @@ final class KeptRuns implements Checker {
     public void onArrive(SimNode from, SimNode to, Message message) {
         if (message instanceof Request.WriteRun run) {
             exchanges
-                    .computeIfAbsent(new Exchange(to, run.id()), any -> new ArrayList<>())
+                    .computeIfAbsent(new Exchange(to, run.id()), _ -> new ArrayList<>())
                     .add(new Asked(from, run));
         } else if (message instanceof Reply.Kept kept) {
             exchanges.getOrDefault(new Exchange(from, kept.id()), List.of()).stream()

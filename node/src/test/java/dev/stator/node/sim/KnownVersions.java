@@ -79,7 +79,7 @@ final class KnownVersions implements Checker {
 
     /** Checks each state once: later versions cannot make it wrong. */
     private void check(Key key, KeyState state, Object where) {
-        if (!checkedStates.computeIfAbsent(key, any -> new HashSet<>()).add(state.digest())) {
+        if (!checkedStates.computeIfAbsent(key, _ -> new HashSet<>()).add(state.digest())) {
             return;
         }
         Map<Dot, VersionRegistry.Made> made = registry.of(key);
@@ -145,8 +145,7 @@ final class KnownVersions implements Checker {
     static boolean isRemembered(KnownWrite named, KeyState state) {
         List<KnownWrite> recent = state.recent();
         return recent.contains(named)
-                || recent.size() == KeyState.RECENT_MAX
-                        && recent.get(recent.size() - 1).compareTo(named) < 0;
+                || recent.size() == KeyState.RECENT_MAX && recent.getLast().compareTo(named) < 0;
     }
 
     private void checkReplaced(

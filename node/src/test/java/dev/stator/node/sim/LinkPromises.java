@@ -57,7 +57,7 @@ final class LinkPromises {
             @Override
             public void onDrop(SimNode node, Table table, Key key, StoredRecord before) {
                 if (table == Table.RECORDS) {
-                    purged.computeIfAbsent(key, any -> new ArrayList<>()).add(before.state());
+                    purged.computeIfAbsent(key, _ -> new ArrayList<>()).add(before.state());
                 }
             }
         });
@@ -70,7 +70,7 @@ final class LinkPromises {
         Placement placement = node.kernel().view().orElseThrow().placementOf(key);
         for (Version version : state.live()) {
             Named one = new Named(key, version.dot());
-            Map<SimNode, Integer> nodes = holders.computeIfAbsent(one, any -> new HashMap<>());
+            Map<SimNode, Integer> nodes = holders.computeIfAbsent(one, _ -> new HashMap<>());
 
             if (isHint) {
                 continue;

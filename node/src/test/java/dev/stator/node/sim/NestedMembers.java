@@ -56,7 +56,7 @@ final class NestedMembers implements Checker {
 
     private void register(Attempt patch, JsonNode node, String pointer) {
         if (node.isNumber() && pointer.lastIndexOf('/') > 0) {
-            members.computeIfAbsent(patch.key(), any -> new ArrayList<>()).add(new Member(patch, pointer));
+            members.computeIfAbsent(patch.key(), _ -> new ArrayList<>()).add(new Member(patch, pointer));
         }
         node.forEachEntry((name, value) -> register(patch, value, pointer + "/" + name));
     }

@@ -65,7 +65,7 @@ final class OneVersion implements Checker {
         if (write == null) {
             return;
         }
-        KeyWrites keyWrites = keys.computeIfAbsent(operation.key(), any -> new KeyWrites());
+        KeyWrites keyWrites = keys.computeIfAbsent(operation.key(), _ -> new KeyWrites());
         keyWrites.pending++;
         keyWrites.isUnchecked |= keyWrites.user >= 0 && keyWrites.user != operation.user();
         keyWrites.user = operation.user();
@@ -101,7 +101,7 @@ final class OneVersion implements Checker {
 
     @Override
     public void onEnd(Operation operation) {
-        KeyWrites keyWrites = keys.computeIfAbsent(operation.key(), any -> new KeyWrites());
+        KeyWrites keyWrites = keys.computeIfAbsent(operation.key(), _ -> new KeyWrites());
         keyWrites.isUnchecked = keyWrites.isUnchecked
                 || history.mayBeLost(operation.key(), 0)
                 || keyWrites.writes.stream().anyMatch(OneVersion::isForwardedTwice);

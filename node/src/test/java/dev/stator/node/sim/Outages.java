@@ -97,8 +97,7 @@ final class Outages implements Checker {
         WriteOutcome outcome = operation.outcome();
         if (outcome instanceof WriteOutcome.Written written) {
             if (written.owners() < written.required() && written.owners() > 0) {
-                hinted.computeIfAbsent(operation.key(), any -> new ArrayList<>())
-                        .add(operation);
+                hinted.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
             }
         } else if (outcome instanceof WriteOutcome.NothingToDelete) {
             checkKnown(operation, DottedSet.EMPTY);

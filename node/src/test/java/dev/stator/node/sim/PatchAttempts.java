@@ -105,19 +105,19 @@ final class PatchAttempts implements Checker {
     }
 
     List<Attempt> of(Key key) {
-        return attempts.computeIfAbsent(key, any -> new ArrayList<>());
+        return attempts.computeIfAbsent(key, _ -> new ArrayList<>());
     }
 
     /** Returns the values by field and number of the patch, such as {@code a=7}. */
     Map<String, FieldValue> valuesOf(Key key) {
-        return values.computeIfAbsent(key, any -> new LinkedHashMap<>());
+        return values.computeIfAbsent(key, _ -> new LinkedHashMap<>());
     }
 
     /** Returns the value that a field or a field tombstone stands for. */
     FieldValue valueOf(Key key, Version version) {
         UserWrite write = writeOf(version);
         String field = version.sibling().fieldName();
-        return valuesOf(key).computeIfAbsent(field + "=" + write.number(), any -> new FieldValue(write, field));
+        return valuesOf(key).computeIfAbsent(field + "=" + write.number(), _ -> new FieldValue(write, field));
     }
 
     private UserWrite writeOf(Version version) {
@@ -133,12 +133,11 @@ final class PatchAttempts implements Checker {
 
     @Override
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
-        KeyState last =
-                lastWritten.computeIfAbsent(node, any -> new HashMap<>()).put(key, after.state());
+        KeyState last = lastWritten.computeIfAbsent(node, _ -> new HashMap<>()).put(key, after.state());
         boolean isDamaged = node.disk().isDamaged(key); // the cache may still have the record
         KeyState base =
                 isDamaged && last != null && after.state().known().containsAll(last.known()) ? last : before.state();
-        Set<Dot> known = registered.computeIfAbsent(key, any -> new HashSet<>());
+        Set<Dot> known = registered.computeIfAbsent(key, _ -> new HashSet<>());
         List<Version> made = after.state().live().stream()
                 .filter(one -> known.add(one.dot()))
                 .toList();

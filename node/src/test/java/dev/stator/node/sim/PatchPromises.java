@@ -189,7 +189,7 @@ final class PatchPromises implements Checker {
                     ? JsonNodeFactory.instance.objectNode()
                     : PatchAttempts.parsed(values.get(0).sibling().bytes());
             checkShown(operation, answer.state().known(), shown);
-            if (operation.isCalm() && !shown.equals(shownAtTheEnd.computeIfAbsent(operation.key(), any -> shown))) {
+            if (operation.isCalm() && !shown.equals(shownAtTheEnd.computeIfAbsent(operation.key(), _ -> shown))) {
                 history.violated(
                         "all nodes show the same object", operation + " is not " + shownAtTheEnd.get(operation.key()));
             }

@@ -24,7 +24,7 @@ final class PurgedValues {
 
     /** Only tombstones and expired values are purged. */
     void checkTombstones(SimNode node, Key key, StoredRecord before) {
-        if (isAnyLive(node, before.state(), any -> true)) {
+        if (isAnyLive(node, before.state(), _ -> true)) {
             history.violated("only tombstones are purged", node + " purges " + before.state() + " of " + key);
         }
     }

@@ -52,7 +52,7 @@ final class Questions implements Checker {
         if (isForOwner || message instanceof Request.ReadHint) {
             Request request = (Request) message;
             Question question = new Question(cluster.now(), isForOwner);
-            asked.computeIfAbsent(new Place(from, request.key()), any -> new ArrayList<>())
+            asked.computeIfAbsent(new Place(from, request.key()), _ -> new ArrayList<>())
                     .add(question);
             open.put(new Call(from, request.id()), question);
         }

@@ -35,10 +35,10 @@ final class RecentWrites implements Checker {
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
         KeyState state = after.state();
         if (!isPromised
-                || !checkedStates.computeIfAbsent(key, any -> new HashSet<>()).add(state.digest())) {
+                || !checkedStates.computeIfAbsent(key, _ -> new HashSet<>()).add(state.digest())) {
             return;
         }
-        Map<Dot, KnownWrite> all = named.computeIfAbsent(key, any -> new HashMap<>());
+        Map<Dot, KnownWrite> all = named.computeIfAbsent(key, _ -> new HashMap<>());
         for (Version version : state.live()) {
             if (!all.containsKey(version.dot())) {
                 checkNoSecondVersion(node, key, version, state, all);

@@ -108,7 +108,7 @@ final class Regions {
     }
 
     Way way(SimCluster from, SimCluster to) {
-        return ways.computeIfAbsent(List.of(id(from), id(to)), any -> new Way(id(to)));
+        return ways.computeIfAbsent(List.of(id(from), id(to)), _ -> new Way(id(to)));
     }
 
     void pause(SimCluster at, SimCluster other, boolean isPaused) {
@@ -188,7 +188,7 @@ final class Regions {
         @Override
         public void ask(String clusterId, LinkProfile own, LinkRequest request, Consumer<LinkReply> then) {
             stores.stream().filter(to -> id(to).equals(clusterId)).forEach(to -> {
-                SimNode peer = peers.computeIfAbsent(clusterId, any -> chance.oneOf(to.nodes()));
+                SimNode peer = peers.computeIfAbsent(clusterId, _ -> chance.oneOf(to.nodes()));
                 Consumer<LinkReply> back = reply -> carry(way(to, from), 0, () -> then.accept(reply));
                 carry(way(from, to), valueBytes(request), () -> {
                     if (!peer.isUp()) {

@@ -47,7 +47,7 @@ final class RegisterPurges implements Checker {
         history.count("register purged");
         purgedValues.checkTombstones(node, key, before);
         Map<Dot, Integer> seen = firstSeen.getOrDefault(key, Map.of());
-        Set<Dot> gone = purged.computeIfAbsent(key, any -> new HashSet<>());
+        Set<Dot> gone = purged.computeIfAbsent(key, _ -> new HashSet<>());
         for (Version tombstone : before.state().live()) {
             int since = seen.getOrDefault(tombstone.dot(), 0);
             seen.forEach((dot, first) -> {
@@ -62,7 +62,7 @@ final class RegisterPurges implements Checker {
 
     @Override
     public void onWrite(SimNode node, Key key, StoredRecord before, StoredRecord after) {
-        Map<Dot, Integer> seen = firstSeen.computeIfAbsent(key, any -> new HashMap<>());
+        Map<Dot, Integer> seen = firstSeen.computeIfAbsent(key, _ -> new HashMap<>());
         after.state().live().forEach(version -> seen.putIfAbsent(version.dot(), seen.size()));
         purgedValues.checkWritten(node, key, after, purged.getOrDefault(key, Set.of())::contains);
     }

@@ -83,7 +83,7 @@ final class Registers implements Checker {
             if (!history.mayBeLost(operation.key(), operation.begun()) && !isPurged(one)) {
                 checkDurable(one);
             }
-            acked.computeIfAbsent(operation.key(), any -> new ArrayList<>()).add(one);
+            acked.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(one);
         } else if (operation.read() instanceof ReadOutcome.Answer answer
                 && cluster.swarm().readsSeeWrites()) {
             for (Acked one : acked.getOrDefault(operation.key(), List.of())) {

@@ -49,7 +49,7 @@ final class Renewals implements Checker {
     public void onBegin(Operation operation) {
         UserWrite write = operation.write();
         if (write != null && write.request().isDelete()) {
-            deletes.computeIfAbsent(operation.key(), any -> new ArrayList<>()).add(operation);
+            deletes.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
         }
     }
 
@@ -87,7 +87,7 @@ final class Renewals implements Checker {
         long expires = held.stream().anyMatch(KeyState::hasFields)
                 ? Math.min(written.renewedUntil(), expiryIn(held.get(written.required() - 1)))
                 : written.renewedUntil();
-        renewed.computeIfAbsent(key, any -> new ArrayList<>()).add(new Renewed(operation, expires));
+        renewed.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Renewed(operation, expires));
     }
 
     private void checkRenewals(Operation read, KeyState shown) {

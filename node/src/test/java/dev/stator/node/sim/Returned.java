@@ -52,7 +52,7 @@ final class Returned implements Checker {
                     .request()
                     .context()
                     .ifPresent(context -> replacements
-                            .computeIfAbsent(operation.key(), any -> new ArrayList<>())
+                            .computeIfAbsent(operation.key(), _ -> new ArrayList<>())
                             .add(new Replacement(operation, context.dots())));
         }
     }

@@ -118,7 +118,7 @@ public final class RunRaces {
         List<Key> run = keys.subList(first, chance.between(first + 1, keys.size()));
         Storage.PageLimit limit = new Storage.PageLimit(chance.between(1, 2 * run.size()), 1 << 20);
         taken.runBegins(run);
-        records.takeRun(run.get(0), run.get(run.size() - 1), limit, () -> {
+        records.takeRun(run.get(0), run.getLast(), limit, () -> {
             taken.runEnds(run);
             run.forEach(this::write);
         });

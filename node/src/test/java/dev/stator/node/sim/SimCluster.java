@@ -200,7 +200,7 @@ final class SimCluster {
     }
 
     RingState ring() {
-        return rings.get(rings.size() - 1);
+        return rings.getLast();
     }
 
     /** Returns the owners of the key by the newest ring. */

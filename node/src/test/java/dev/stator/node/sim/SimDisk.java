@@ -298,7 +298,7 @@ final class SimDisk {
     void damage(Key key) {
         applied.damaged.add(key);
         durable.damaged.add(key);
-        flippedAt.computeIfAbsent(key, any -> new ArrayList<>()).add(scheduler.now());
+        flippedAt.computeIfAbsent(key, _ -> new ArrayList<>()).add(scheduler.now());
     }
 
     /**

@@ -236,25 +236,27 @@ final class SimNetwork {
         boolean isOnTheWire = isFlipped && flips.happens(0.5);
         WireTrip.Arrival arrival = WireTrip.unpacked(
                 isOnTheWire ? FlippedBits.ofFrame(trip.frame(), flips) : trip.frame(), ageMillis(trip));
-        if (arrival instanceof WireTrip.Arrived arrived) {
-            Message message = arrived.message();
-            if (isOnTheWire) {
-                cluster.history().violated("a damaged frame is refused", to + " accepts it as " + message);
+        switch (arrival) {
+            case WireTrip.Arrived arrived -> {
+                Message message = arrived.message();
+                if (isOnTheWire) {
+                    cluster.history().violated("a damaged frame is refused", to + " accepts it as " + message);
+                }
+                deliver(trip.from(), to, isFlipped && !isOnTheWire ? damaged(message) : message);
             }
-            deliver(trip.from(), to, isFlipped && !isOnTheWire ? damaged(message) : message);
-        } else if (arrival instanceof WireTrip.TooOld) {
-            cluster.history().count("message too old");
-        } else if (arrival instanceof WireTrip.Corrupt corrupt && isOnTheWire) {
-            cluster.trace().note("corrupt", trip.from().index(), to.index(), corrupt.why());
-            disconnect(trip.from(), to);
-        } else {
-            cluster.history().violated("each sent frame can be read", to + " gets " + arrival);
+            case WireTrip.TooOld _ -> cluster.history().count("message too old");
+            case WireTrip.Corrupt corrupt
+            when isOnTheWire -> {
+                cluster.trace().note("corrupt", trip.from().index(), to.index(), corrupt.why());
+                disconnect(trip.from(), to);
+            }
+            default -> cluster.history().violated("each sent frame can be read", to + " gets " + arrival);
         }
     }
 
     private Message damaged(Message message) {
         Optional<Message> other = FlippedBits.ofValue(message, flips);
-        other.ifPresent(any -> cluster.history().count("value damaged in a buffer"));
+        other.ifPresent(_ -> cluster.history().count("value damaged in a buffer"));
         return other.orElse(message);
     }
 

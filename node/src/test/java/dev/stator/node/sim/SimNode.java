@@ -243,7 +243,7 @@ final class SimNode {
                 return roundTripMillis.applyAsInt(to);
             }
 
-            /** An older node counts itself, so that it purges nothing early and follows no peer's marks. */
+            // An older node counts itself, so that it purges nothing early and follows no peer's marks.
             @Override
             public Set<DiskId> nodesWithout(Feature feature) {
                 return feature != Feature.EARLY_PURGES ? Set.of() : isOlder ? Set.of(id) : olderPeers;

@@ -39,7 +39,7 @@ final class StalledAttempts implements Checker {
     }
 
     private Map<Dot, Long> timesOf(Key key) {
-        return times.computeIfAbsent(key, any -> new HashMap<>());
+        return times.computeIfAbsent(key, _ -> new HashMap<>());
     }
 
     @Override

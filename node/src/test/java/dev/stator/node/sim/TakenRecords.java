@@ -83,6 +83,6 @@ final class TakenRecords {
     }
 
     private NavigableMap<Long, KeyState> statesOf(Key key) {
-        return states.computeIfAbsent(key, any -> new TreeMap<>(Map.of(0L, KeyState.EMPTY)));
+        return states.computeIfAbsent(key, _ -> new TreeMap<>(Map.of(0L, KeyState.EMPTY)));
     }
 }

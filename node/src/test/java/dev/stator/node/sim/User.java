@@ -141,7 +141,7 @@ final class User {
             return ClientWrite.delete(key, "id" + id, context, condition);
         }
         int idNumber = kind == RequestKind.PUT_WITH_USED_ID && !writes.isEmpty()
-                ? writes.get(writes.size() - 1).number()
+                ? writes.getLast().number()
                 : id;
         byte[] content = UserWrite.content(id, chance.below(PADDING_MAX));
         return Spelled.write(key, storedType(), content, "id" + idNumber, context, condition);

@@ -74,7 +74,7 @@ final class VersionRegistry implements Checker {
                 history.violated(
                         "each version has a write", node + " has " + version + ", which no user wrote; key=" + key);
             } else if (known == null) {
-                int firstOrder = firstOrders.computeIfAbsent(author.get(), any -> order);
+                int firstOrder = firstOrders.computeIfAbsent(author.get(), _ -> order);
                 Made next = new Made(version.dot(), author.get(), order++, firstOrder, node, node.generation());
                 of(key).put(version.dot(), next);
                 onMade.accept(next, after.state());
@@ -133,7 +133,7 @@ final class VersionRegistry implements Checker {
 
     /** Returns the versions of a key by dot, in the order in which they were made. */
     Map<Dot, Made> of(Key key) {
-        return made.computeIfAbsent(key, any -> new LinkedHashMap<>());
+        return made.computeIfAbsent(key, _ -> new LinkedHashMap<>());
     }
 
     /** Returns the write that a user has sent. For the tombstone of an expired value, that is the value's put. */

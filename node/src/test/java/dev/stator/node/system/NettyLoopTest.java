@@ -41,13 +41,13 @@ class NettyLoopTest {
         try {
             NettyLoop running = new NettyLoop(loops.next(), bugs::add);
             EventLoop ended = loops.next();
-            var unused = ended.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+            var _ = ended.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
 
             running.run(() -> ended.execute(() -> {}));
 
             assertThat(bugs).isEmpty();
         } finally {
-            var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            var _ = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
     }
 

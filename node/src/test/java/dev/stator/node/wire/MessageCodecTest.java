@@ -58,7 +58,7 @@ final class MessageCodecTest {
         for (Class<?> each : permitted) {
             leaves.addAll(leavesOf(each));
         }
-        return leaves;
+        return Set.copyOf(leaves);
     }
 
     @Test

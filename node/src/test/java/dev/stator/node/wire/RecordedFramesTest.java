@@ -97,25 +97,19 @@ final class RecordedFramesTest {
     private static String write(Object sample) {
         FrameWriter writer = new FrameWriter();
         IntFunction<ByteSink> frame = type -> writer.begin(type, STAMP_MILLIS);
-        if (sample instanceof Message message) {
-            writer.frame(message, STAMP_MILLIS);
-        } else if (sample instanceof LinkRequest request) {
-            LinkBodies.write(
-                    FrameSamples.PROFILE, request, type -> frame.apply(type).varint(REQUEST_NUMBER));
-        } else if (sample instanceof LinkReply reply) {
-            LinkBodies.write(reply, type -> frame.apply(type).varint(REQUEST_NUMBER));
-        } else if (sample instanceof Hello hello) {
-            hello.write(frame.apply(Frames.HELLO));
-        } else if (sample instanceof Welcome welcome) {
-            welcome.write(frame.apply(Frames.WELCOME));
-        } else if (sample instanceof Refusal refusal) {
-            refusal.write(frame.apply(Frames.REFUSED));
-        } else if (sample instanceof FrameSamples.Ping ping) {
-            Hello.writeGenerations(ping.generations(), frame.apply(Frames.PING));
-        } else if (sample instanceof FrameSamples.Pong pong) {
-            Hello.writeGenerations(pong.generations(), frame.apply(Frames.PONG));
-        } else {
-            throw new IllegalStateException("no frame holds " + sample);
+        switch (sample) {
+            case Message message -> writer.frame(message, STAMP_MILLIS);
+            case LinkRequest request ->
+                LinkBodies.write(
+                        FrameSamples.PROFILE, request, type -> frame.apply(type).varint(REQUEST_NUMBER));
+            case LinkReply reply ->
+                LinkBodies.write(reply, type -> frame.apply(type).varint(REQUEST_NUMBER));
+            case Hello hello -> hello.write(frame.apply(Frames.HELLO));
+            case Welcome welcome -> welcome.write(frame.apply(Frames.WELCOME));
+            case Refusal refusal -> refusal.write(frame.apply(Frames.REFUSED));
+            case FrameSamples.Ping ping -> Hello.writeGenerations(ping.generations(), frame.apply(Frames.PING));
+            case FrameSamples.Pong pong -> Hello.writeGenerations(pong.generations(), frame.apply(Frames.PONG));
+            default -> throw new IllegalStateException("no frame holds " + sample);
         }
         byte[] bytes = new byte[writer.length()];
         writer.appendTo(Unpooled.wrappedBuffer(bytes).clear());

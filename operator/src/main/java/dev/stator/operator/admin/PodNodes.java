@@ -146,7 +146,7 @@ public final class PodNodes implements Nodes, AutoCloseable {
         } catch (ExecutionException e) {
             throw new IllegalStateException("sending a ring must not throw", e.getCause());
         }
-        return complaints;
+        return List.copyOf(complaints);
     }
 
     private Optional<String> complaint(RingPublisher publisher, byte[] ring, Address node, Access access) {

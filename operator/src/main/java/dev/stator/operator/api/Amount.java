@@ -3,6 +3,7 @@ package dev.stator.operator.api;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +40,7 @@ final class Amount {
             BigInteger unit = BigInteger.ONE.shiftLeft(BINARY.get(suffix));
             return Optional.of(rounded(mantissa.multiply(new BigDecimal(unit))));
         }
-        int exponent = suffix != null ? DECIMAL.get(suffix) : exponent(form.group(3));
+        int exponent = suffix != null ? Objects.requireNonNull(DECIMAL.get(suffix)) : exponent(form.group(3));
         return Optional.of(rounded(mantissa.movePointRight(exponent)));
     }
 

@@ -64,23 +64,23 @@ public final class JobApi {
      * Indexed Job without shares is complete, and one past its deadline has failed. Kubernetes deletes their pods.
      */
     public void take(JobStep step, JobRun run, Consumer<StoreEvent> events) {
-        if (step instanceof JobStep.Complete done) {
-            Map<String, String> notes = Map.of(
-                    JobRun.COMPLETED,
-                    done.time().toString(),
-                    JobRun.WARNING,
-                    done.warning().orElse(""));
-            patch(run.job(), notes, Map.of("completions", 0, "parallelism", 0));
-            done.event(run).ifPresent(events);
-        } else if (step instanceof JobStep.Retry retry) {
-            Job noted = patch(run.job(), Map.of(JobRun.RETRIED, retry.cause()), Map.of());
-            if (!api.evict(retry.pod())) {
-                end(noted, retry.cause());
+        switch (step) {
+            case JobStep.Complete done -> {
+                Map<String, String> notes = Map.of(
+                        JobRun.COMPLETED,
+                        done.time().toString(),
+                        JobRun.WARNING,
+                        done.warning().orElse(""));
+                patch(run.job(), notes, Map.of("completions", 0, "parallelism", 0));
+                done.event(run).ifPresent(events);
             }
-        } else if (step instanceof JobStep.End end) {
-            end(run.job(), end.cause());
-        } else {
-            throw new IllegalStateException("unknown step " + step);
+            case JobStep.Retry retry -> {
+                Job noted = patch(run.job(), Map.of(JobRun.RETRIED, retry.cause()), Map.of());
+                if (!api.evict(retry.pod())) {
+                    end(noted, retry.cause());
+                }
+            }
+            case JobStep.End end -> end(run.job(), end.cause());
         }
     }
 

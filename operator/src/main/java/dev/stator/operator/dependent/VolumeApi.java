@@ -364,7 +364,7 @@ public final class VolumeApi {
     private static Optional<String> lowered(PersistentVolumeClaim claim) {
         return Optional.of(
                         "an admission webhook or a person has lowered the claim's request to " + size(claim) + " bytes")
-                .filter(any -> size(claim) < askedSize(claim));
+                .filter(_ -> size(claim) < askedSize(claim));
     }
 
     private static long size(PersistentVolumeClaim claim) {

@@ -52,7 +52,7 @@ public final class PodPatch {
     private static final ObjectMapper STRICT = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .setAnnotationIntrospector(new JacksonAnnotationIntrospector() {
-                /** Refuses unknown fields, which the types of Kubernetes would drop. */
+                // Refuses unknown fields, which the types of Kubernetes would drop.
                 @Override
                 public Boolean hasAnySetter(Annotated member) {
                     return false;

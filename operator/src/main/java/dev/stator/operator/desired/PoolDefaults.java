@@ -117,8 +117,7 @@ record PoolDefaults(List<NodePool> pools) {
                 .ifPresent(most -> resources
                         .addToLimits("cpu", smaller(most, CPU_LIMIT))
                         .addToRequests("cpu", smaller(most, CPU_REQUEST)));
-        limit(DISK)
-                .ifPresent(any -> resources.addToLimits(DISK, JobTemplate.TMP).addToRequests(DISK, JobTemplate.TMP));
+        limit(DISK).ifPresent(_ -> resources.addToLimits(DISK, JobTemplate.TMP).addToRequests(DISK, JobTemplate.TMP));
         return resources.build();
     }
 

@@ -72,7 +72,7 @@ final class Rollout {
                 .filter(pod -> templates.containsKey(pod.pool()) && !isUpdated(pod))
                 .sorted(Comparator.comparing(NodePod::isReady)
                         .thenComparing(NodePod::pool)
-                        .thenComparing(pod -> -PoolSizes.ordinalOf(pod.name())))
+                        .thenComparingInt(pod -> -PoolSizes.ordinalOf(pod.name())))
                 .toList();
         this.provenPools = proofs().map(NodePod::pool).collect(Collectors.toSet());
     }

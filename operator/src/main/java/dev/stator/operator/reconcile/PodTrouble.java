@@ -174,7 +174,7 @@ final class PodTrouble {
             String all = String.join(" ", lines);
             return all.length() <= CHARS_MAX ? all : "…" + all.substring(all.length() - CHARS_MAX);
         }
-        String last = lines.get(lines.size() - 1);
+        String last = lines.getLast();
         return last.startsWith(error) ? last : error + ": " + last;
     }
 

@@ -168,8 +168,8 @@ public final class FakeHosts {
                 .filter(host -> !Boolean.TRUE.equals(host.getSpec().getUnschedulable()))
                 .filter(host ->
                         affinity.stream().allMatch(rule -> rule.getValues().contains(label(host, rule.getKey()))))
-                .min(Comparator.comparing((Node host) -> podsOn(name(host)).size())
-                        .thenComparing(host -> names().stream()
+                .min(Comparator.comparingInt((Node host) -> podsOn(name(host)).size())
+                        .thenComparingInt(host -> names().stream()
                                 .filter(other -> other.charAt(0) == name(host).charAt(0))
                                 .mapToInt(other -> podsOn(other).size())
                                 .sum()));

@@ -28,13 +28,13 @@ public interface Webhook {
 
     static Webhook demanding(String label) {
         return object -> Optional.of("admission webhook \"policy.test\" denied the request: no label " + label)
-                .filter(any -> !object.at("/metadata/labels").has(label));
+                .filter(_ -> !object.at("/metadata/labels").has(label));
     }
 
     /** Refuses pods, and templates of pods, with this label. */
     static Webhook forbidding(String label) {
         return object -> Optional.of("admission webhook \"policy.test\" denied the request: the label " + label)
-                .filter(any -> object.findValues("labels").stream().anyMatch(labels -> labels.has(label)));
+                .filter(_ -> object.findValues("labels").stream().anyMatch(labels -> labels.has(label)));
     }
 
     /**

@@ -445,7 +445,7 @@ final class DrainStory {
      */
     private void finishOneDrain() {
         while (draining.size() > 1 || !draining.isEmpty() && (lacksTwoOwners() || hasPendingHints())) {
-            cluster.hosts().cordon(draining.remove(draining.size() - 1), false);
+            cluster.hosts().cordon(draining.removeLast(), false);
         }
         FakeOperator operator = cluster.operatorThatSeesTimePass();
         for (int pass = 0; pass < PASSES_MAX; pass++) {

@@ -2,6 +2,7 @@ package dev.stator.operator.reconcile;
 
 import static dev.stator.operator.fake.FakeCluster.CART;
 import static dev.stator.operator.fake.FakeCluster.NAMESPACE;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.operator.api.KeyValueStore;
@@ -43,7 +44,7 @@ class ReconcilePassTest {
                 .extracting(member -> member.name())
                 .containsExactly("cart-std-0", "cart-std-1", "cart-std-2");
         assertThat(status.members().stream()
-                        .mapToDouble(member -> member.actualShare())
+                        .mapToDouble(member -> requireNonNull(member.actualShare()))
                         .sum())
                 .isEqualTo(1);
         assertThat(status.operation()).isNull();

@@ -239,7 +239,7 @@ class WebhooksTest {
     @Test
     void statefulSetThatCannotBeUpdatedIsNotDeleted() {
         Webhook ofUpdates = object -> Optional.of("denied: no updates")
-                .filter(any -> object.get("metadata").has("uid"));
+                .filter(_ -> object.get("metadata").has("uid"));
         cluster.applyAndRest(CART);
         cluster.admitBy(ofUpdates.on("StatefulSet"));
 

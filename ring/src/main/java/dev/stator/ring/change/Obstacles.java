@@ -22,7 +22,7 @@ public final class Obstacles {
 
     /** Notes that a replica waits for this node. */
     void replicaWaits(Obstacle.Reason reason, String node) {
-        waiting.computeIfAbsent(reason, any -> new TreeMap<>()).merge(node, 1, Integer::sum);
+        waiting.computeIfAbsent(reason, _ -> new TreeMap<>()).merge(node, 1, Integer::sum);
     }
 
     boolean isEmpty() {

@@ -158,7 +158,7 @@ final class CheapestPaths {
     private void give(int value, int node) {
         label[node] = value;
         labelledIn[node] = round;
-        given.computeIfAbsent(value, any -> new ArrayList<>()).add(node);
+        given.computeIfAbsent(value, _ -> new ArrayList<>()).add(node);
         markSeen(node);
     }
 

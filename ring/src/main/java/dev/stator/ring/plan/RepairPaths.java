@@ -167,7 +167,7 @@ final class RepairPaths {
 
     private void undo(int downTo) {
         while (taken.size() > downTo) {
-            taken.remove(taken.size() - 1).undo(draft);
+            taken.removeLast().undo(draft);
         }
     }
 

@@ -32,7 +32,7 @@ final class Rounding {
                 .filter(node -> !quotas.of(node).isWhole())
                 .boxed()
                 .sorted(Comparator.comparing((Integer node) -> load[node] <= rounded[node])
-                        .thenComparing(node -> -quotas.of(node).fraction())
+                        .thenComparingDouble(node -> -quotas.of(node).fraction())
                         .thenComparing(node -> node))
                 .toList();
         boolean[] up = new boolean[rounded.length];

@@ -381,7 +381,7 @@ final class SimulatedCluster {
             ring = publish.ring();
             for (int p = 0; p < partitions; p++) {
                 List<Placement> known = history.get(p);
-                if (known.get(known.size() - 1).version() != ring.placement(p).version()) {
+                if (known.getLast().version() != ring.placement(p).version()) {
                     known.add(ring.placement(p));
                 }
             }

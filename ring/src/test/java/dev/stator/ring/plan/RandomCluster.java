@@ -37,7 +37,8 @@ final class RandomCluster {
     }
 
     private String zone() {
-        String zone = "z" + Math.min(random.nextInt(zonesMax), random.nextInt(zonesMax)); // uneven
+        int atMost = random.nextInt(zonesMax);
+        String zone = "z" + Math.min(atMost, random.nextInt(zonesMax)); // uneven
         return hostsMax == 0 || random.nextInt(8) == 0 ? zone : zone + "/h" + random.nextInt(hostsMax);
     }
 

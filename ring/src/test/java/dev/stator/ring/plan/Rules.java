@@ -27,7 +27,7 @@ final class Rules {
                 request.disks().stream().map(WeightedDisk::zone).distinct().count() >= request.factor();
         for (WeightedDisk disk : request.disks()) {
             String zone = hasEnoughHosts ? disk.zone().replaceFirst("/.*", "") : disk.zone();
-            zones.computeIfAbsent(zone, any -> new ArrayList<>()).add(disk);
+            zones.computeIfAbsent(zone, _ -> new ArrayList<>()).add(disk);
             zoneOf.put(disk.diskId(), zone);
             hosts.put(
                     disk.diskId(), hasEnoughHosts ? disk.zone() : disk.diskId().toString());

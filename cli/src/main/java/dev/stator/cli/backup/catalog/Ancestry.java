@@ -23,8 +23,8 @@ public final class Ancestry {
         for (Summary each : all) {
             Stream.concat(Stream.of(each.name()), each.header().map(Header::name).stream())
                     .distinct()
-                    .forEach(name -> byName.computeIfAbsent(name, any -> new ArrayList<>())
-                            .add(each));
+                    .forEach(name ->
+                            byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(each));
         }
     }
 

@@ -40,8 +40,8 @@ public final class Deletion {
             named.add(backup);
         }
         // An interruption leaves no backup without its ancestors.
-        named.sort(
-                Comparator.comparing((Summary each) -> each.ancestors().size()).reversed());
+        named.sort(Comparator.comparingInt((Summary each) -> each.ancestors().size())
+                .reversed());
         for (Summary backup : named) {
             new BackupFolder(destination, backup.name()).delete();
             messages.say(

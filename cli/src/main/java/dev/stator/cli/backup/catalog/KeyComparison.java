@@ -95,7 +95,7 @@ public final class KeyComparison implements Losses {
     }
 
     private long sinceOrByCounts(Summary earlier, List<Summary> later, long keysMax) {
-        Summary newest = later.get(later.size() - 1);
+        Summary newest = later.getLast();
         try {
             return since(earlier, new Successors(later.get(0), newest, later, keysMax));
         } catch (IOException e) {

@@ -186,7 +186,7 @@ public final class Retention {
         for (Summary each : all) {
             if (isChosen.test(each.name())) {
                 Optional<Summary> guessed =
-                        previous.filter(any -> each.header().isEmpty() && each.state() == Summary.State.UNREADABLE);
+                        previous.filter(_ -> each.header().isEmpty() && each.state() == Summary.State.UNREADABLE);
                 guessed.map(Summary::name).ifPresent(needed::add);
                 guessed.orElse(each)
                         .header()

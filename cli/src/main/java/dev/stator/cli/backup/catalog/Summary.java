@@ -52,7 +52,7 @@ public record Summary(
     public static final Instant UNKNOWN_TIME = Instant.MIN;
 
     static final Comparator<Summary> OLDEST_FIRST = Comparator.comparing(Summary::began)
-            .thenComparing(each -> each.ancestors().size())
+            .thenComparingInt(each -> each.ancestors().size())
             .thenComparing(each -> each.header().map(Header::began).orElse(each.began()))
             .thenComparing(Summary::name);
 

@@ -84,7 +84,7 @@ final class RangeCopies {
     void copy(List<Integer> wanted) throws IOException, InterruptedException {
         missingWrites.checkNodes();
         long pagesInHalfOfHeap = Runtime.getRuntime().maxMemory() / 2 / source.pageBytesMax();
-        int threads = (int) Math.max(1, Math.min(RANGES_AT_ONCE, pagesInHalfOfHeap));
+        int threads = Math.clamp(pagesInHalfOfHeap, 1, RANGES_AT_ONCE);
         Parallel.forEach(checkpoints.unfinished(wanted), threads, range -> {
             try {
                 copy(range, () -> 1 - checkpoints.unfinished(wanted).size() / (double) wanted.size());

@@ -70,7 +70,7 @@ public record Header(
 
     /** Returns the backup that an incremental one is compared with. */
     public Optional<Ancestor> base() {
-        return ancestors.isEmpty() ? Optional.empty() : Optional.of(ancestors.get(ancestors.size() - 1));
+        return ancestors.isEmpty() ? Optional.empty() : Optional.of(ancestors.getLast());
     }
 
     public Ancestor asAncestor() {

@@ -52,10 +52,10 @@ public record BackupChoice(Optional<String> name, Optional<Instant> before, Opti
                                     + before.map(time -> " that ended before " + time)
                                             .orElse("") + "; " + Catalog.listAdvice(destination));
         }
-        Summary newest = ended.get(ended.size() - 1);
+        Summary newest = ended.getLast();
         requireReadable(ended.get(0).began().equals(Summary.UNKNOWN_TIME) ? ended.get(0) : newest);
         requireNoUnfinishedRestore(newest, all);
-        Summary last = ofStore.get(ofStore.size() - 1);
+        Summary last = ofStore.getLast();
         Optional<String> doubt =
                 lossOfKeys(ended, new KeyComparison(destination, all, now)).or(() -> unknownAge(last, ofStore, now));
         if (doubt.isPresent() && target.isPresent()) {
@@ -100,7 +100,7 @@ public record BackupChoice(Optional<String> name, Optional<Instant> before, Opti
 
     /** A store backs itself up after a mistaken delete too, and while it is still empty after a disaster. */
     private static Optional<String> lossOfKeys(List<Summary> ended, KeyComparison comparison) {
-        Summary newest = ended.get(ended.size() - 1);
+        Summary newest = ended.getLast();
         List<String> fuller = new ArrayList<>();
         for (KeyComparison.Fuller each :
                 comparison.fullerThanLast(newest.contents().isEmpty() ? List.of() : ended)) {

@@ -18,7 +18,7 @@ final class PartOrder {
 
     /** @param isIncremental whether each part also needs a piece of the key list in the heap */
     static int atOnce(int processors, boolean isIncremental) {
-        return isIncremental ? AT_ONCE_MIN : Math.max(AT_ONCE_MIN, Math.min(AT_ONCE_MAX, processors));
+        return isIncremental ? AT_ONCE_MIN : Math.clamp(processors, AT_ONCE_MIN, AT_ONCE_MAX);
     }
 
     /** A manifest lists the parts of a range in a row. The order of their checksums is independent of the ring. */

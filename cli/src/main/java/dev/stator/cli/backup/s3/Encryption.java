@@ -28,7 +28,7 @@ public record Encryption(Optional<String> algorithm, Optional<String> keyId) {
         Optional<String> name = asked.map(Encryption::spelled);
         Optional<Setting> key = keyOption.or(() -> settings.variable("AWS_S3_SSE_KMS_KEY_ID"));
         if (key.isEmpty() || name.filter(S3_KEYS::equals).isEmpty()) {
-            return new Encryption(name.or(() -> key.map(any -> KMS)), key.map(Setting::value));
+            return new Encryption(name.or(() -> key.map(_ -> KMS)), key.map(Setting::value));
         } else if (option.isPresent() && keyOption.isEmpty()) {
             return new Encryption(name, Optional.empty());
         }

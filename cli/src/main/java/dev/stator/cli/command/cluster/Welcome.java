@@ -25,7 +25,7 @@ final class Welcome {
 
         String curl = "curl --cacert " + ca;
         String first = cluster.nodes().get(0).url() + "/v1/keys/basket";
-        String last = cluster.nodes().get(cluster.nodes().size() - 1).url() + "/v1/keys/basket";
+        String last = cluster.nodes().getLast().url() + "/v1/keys/basket";
         String put = curl + " -X PUT --data-binary ";
         lines.add("");
         lines.add("Write at one node, read at another:");

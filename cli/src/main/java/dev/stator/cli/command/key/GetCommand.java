@@ -137,26 +137,29 @@ public final class GetCommand extends Subcommand {
     }
 
     private int print(String key, ReadResult result) throws Failure {
-        if (result instanceof ReadResult.Found found) {
-            print(key, found.value(), found.context());
-            return 0;
-        } else if (result instanceof ReadResult.Siblings siblings) {
-            print(key, json(siblings), siblings.context());
-            return SEVERAL;
-        } else if (result instanceof ReadResult.NotFound missing) {
-            if (showsContext) {
-                terminal().out().println(missing.context());
-                terminal().out().requireWritten();
+        return switch (result) {
+            case ReadResult.Found found -> {
+                print(key, found.value(), found.context());
+                yield 0;
             }
-            terminal()
-                    .err()
-                    .println("stator: " + PrintableText.quoted(key)
-                            + (missing.deleted() ? " is expired or deleted" : " has no value"));
-            return NOT_FOUND;
-        } else if (result instanceof ReadResult.Failed failed) {
-            throw new Failure((isOfSeveral() ? PrintableText.quoted(key) + ": " : "") + failed.reason());
-        }
-        throw new IllegalStateException("no such result: " + result);
+            case ReadResult.Siblings siblings -> {
+                print(key, json(siblings), siblings.context());
+                yield SEVERAL;
+            }
+            case ReadResult.NotFound missing -> {
+                if (showsContext) {
+                    terminal().out().println(missing.context());
+                    terminal().out().requireWritten();
+                }
+                terminal()
+                        .err()
+                        .println("stator: " + PrintableText.quoted(key)
+                                + (missing.deleted() ? " is expired or deleted" : " has no value"));
+                yield NOT_FOUND;
+            }
+            case ReadResult.Failed failed ->
+                throw new Failure((isOfSeveral() ? PrintableText.quoted(key) + ": " : "") + failed.reason());
+        };
     }
 
     private void print(String key, byte[] value, Context context) throws Failure {

@@ -71,18 +71,14 @@ final class WriteOption {
 
     /** Returns the exit code of a write, or fails with the reason why it was not done. */
     int report(WriteResult result) throws Failure {
-        if (result instanceof WriteResult.Written) {
-            return 0;
-        } else if (result instanceof WriteResult.Unknown unknown) {
-            throw new Failure("the write may have been done or not: " + unknown.reason());
-        } else if (result instanceof WriteResult.NotApplied not) {
-            throw notWritten(not.reason());
-        } else if (result instanceof WriteResult.Refused refused) {
-            throw notWritten(refused.reason());
-        } else if (result instanceof WriteResult.ConditionFalse condition) {
-            throw new Failure("not written: " + condition.reason());
-        }
-        throw new IllegalStateException("no such result: " + result);
+        return switch (result) {
+            case WriteResult.Written _ -> 0;
+            case WriteResult.Unknown unknown ->
+                throw new Failure("the write may have been done or not: " + unknown.reason());
+            case WriteResult.NotApplied not -> throw notWritten(not.reason());
+            case WriteResult.Refused refused -> throw notWritten(refused.reason());
+            case WriteResult.ConditionFalse condition -> throw new Failure("not written: " + condition.reason());
+        };
     }
 
     private Failure notWritten(String reason) {

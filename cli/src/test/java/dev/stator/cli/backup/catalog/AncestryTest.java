@@ -75,11 +75,11 @@ class AncestryTest {
     }
 
     private Header newest() {
-        return all.get(all.size() - 1).header().orElseThrow();
+        return all.getLast().header().orElseThrow();
     }
 
     private Optional<String> reasonForNewChain() {
-        return new Ancestry(all).reasonForNewChain(all.get(all.size() - 1));
+        return new Ancestry(all).reasonForNewChain(all.getLast());
     }
 
     private void add(Header header, long copiedBytes) {

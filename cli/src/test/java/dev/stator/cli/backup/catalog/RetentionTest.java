@@ -37,7 +37,7 @@ class RetentionTest {
                 Optional.of(header),
                 contents.filter(any -> state != Summary.State.INCOMPLETE),
                 header.began(),
-                Optional.of("a part is missing").filter(any -> state == Summary.State.DAMAGED),
+                Optional.of("a part is missing").filter(_ -> state == Summary.State.DAMAGED),
                 Optional.empty(),
                 warnings,
                 List.of());

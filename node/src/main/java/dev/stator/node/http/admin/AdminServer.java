@@ -57,13 +57,7 @@ public final class AdminServer {
                         new IdleStateHandler(0, 0, HttpServer.IDLE_SECONDS),
                         HttpServer.codec(),
                         new ExchangeHandler(
-                                pages,
-                                budgets,
-                                BODY_MAX_BYTES,
-                                false,
-                                () -> false,
-                                date,
-                                any -> () -> Requester.LOCAL)));
+                                pages, budgets, BODY_MAX_BYTES, false, () -> false, date, _ -> () -> Requester.LOCAL)));
     }
 
     public int port() {

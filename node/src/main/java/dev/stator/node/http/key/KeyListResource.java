@@ -84,20 +84,23 @@ public final class KeyListResource {
     }
 
     private Answer answer(KeysQuery query, boolean withSums, KeysOutcome outcome) {
-        if (outcome instanceof KeysOutcome.Page page) {
-            Optional<String> cursor = page.next().map(next -> cursor(next, hash(query.prefix(), query.segment())));
-            Body lines = KeyLines.body(page.keys(), query.withValues(), withSums, cursor);
-            Answer answer = new Answer(200)
-                    .header("content-type", Headers.JSON_LINES)
-                    .header(Headers.PAGE_BYTES, Integer.toString(lines.length())); // a proxy may change Content-Length
-            page.incomplete().ifPresent(why -> answer.header(Headers.INCOMPLETE, why.replaceAll("[^ -~]", "?")));
-            return answer.body(lines);
-        } else if (outcome instanceof ReadOutcome.QuorumNotMet notMet) {
-            return KeyResource.quorumNotMet(notMet).answer();
-        } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {
-            return KeyResource.unavailable(unavailable.why(), 0, 0).answer();
-        }
-        throw new IllegalStateException("no such outcome: " + outcome);
+        return switch (outcome) {
+            case KeysOutcome.Page page -> {
+                Optional<String> cursor = page.next().map(next -> cursor(next, hash(query.prefix(), query.segment())));
+                Body lines = KeyLines.body(page.keys(), query.withValues(), withSums, cursor);
+                Answer answer = new Answer(200)
+                        .header("content-type", Headers.JSON_LINES)
+                        .header(
+                                Headers.PAGE_BYTES,
+                                Integer.toString(lines.length())); // a proxy may change Content-Length
+                page.incomplete().ifPresent(why -> answer.header(Headers.INCOMPLETE, why.replaceAll("[^ -~]", "?")));
+                yield answer.body(lines);
+            }
+            case ReadOutcome.QuorumNotMet notMet ->
+                KeyResource.quorumNotMet(notMet).answer();
+            case ReadOutcome.Unavailable unavailable ->
+                KeyResource.unavailable(unavailable.why(), 0, 0).answer();
+        };
     }
 
     private String cursor(KeysQuery.Place place, long hash) {

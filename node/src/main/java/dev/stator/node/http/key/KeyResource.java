@@ -96,20 +96,22 @@ public final class KeyResource {
     }
 
     private Answer answer(Target.OfKey target, HttpHeaders headers, ReadOutcome outcome) {
-        if (outcome instanceof ReadOutcome.Answer found) {
-            try {
-                List<Version> values = found.state().values();
-                telemetry.siblings(values.size());
-                return Representation.of(target, found.state(), values, tokens, headers);
-            } catch (Refused e) {
-                return e.problem().answer();
-            }
-        } else if (outcome instanceof ReadOutcome.QuorumNotMet notMet) {
-            return quorumNotMet(notMet).answer();
-        } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {
-            return unavailable(unavailable.why(), 0, 0).answer();
+        return switch (outcome) {
+            case ReadOutcome.Answer found -> representation(target, headers, found);
+            case ReadOutcome.QuorumNotMet notMet -> quorumNotMet(notMet).answer();
+            case ReadOutcome.Unavailable unavailable ->
+                unavailable(unavailable.why(), 0, 0).answer();
+        };
+    }
+
+    private Answer representation(Target.OfKey target, HttpHeaders headers, ReadOutcome.Answer found) {
+        try {
+            List<Version> values = found.state().values();
+            telemetry.siblings(values.size());
+            return Representation.of(target, found.state(), values, tokens, headers);
+        } catch (Refused e) {
+            return e.problem().answer();
         }
-        throw new IllegalStateException("no such outcome: " + outcome);
     }
 
     static Problem quorumNotMet(ReadOutcome.QuorumNotMet notMet) {
@@ -387,19 +389,15 @@ public final class KeyResource {
     }
 
     private static Telemetry.Ending endingOf(WriteOutcome outcome) {
-        if (outcome instanceof WriteOutcome.Written || outcome instanceof WriteOutcome.NothingToDelete) {
-            return Telemetry.Ending.OK;
-        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
-            return Telemetry.Ending.NOT_FOUND;
-        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
-            return Telemetry.Ending.CONDITION_FAILED;
-        } else if (outcome instanceof WriteOutcome.TooManySiblings) {
-            return Telemetry.Ending.TOO_MANY_SIBLINGS;
-        } else if (outcome instanceof WriteOutcome.Indeterminate) {
-            return Telemetry.Ending.INDETERMINATE;
-        }
-        return outcome instanceof WriteOutcome.Rejected rejected && rejected.why() == WriteOutcome.Why.OVERLOADED
-                ? Telemetry.Ending.SHED
-                : Telemetry.Ending.REJECTED;
+        return switch (outcome) {
+            case WriteOutcome.Written _, WriteOutcome.NothingToDelete _ -> Telemetry.Ending.OK;
+            case WriteOutcome.NothingToRenew _ -> Telemetry.Ending.NOT_FOUND;
+            case WriteOutcome.ConditionFailed _ -> Telemetry.Ending.CONDITION_FAILED;
+            case WriteOutcome.TooManySiblings _ -> Telemetry.Ending.TOO_MANY_SIBLINGS;
+            case WriteOutcome.Indeterminate _ -> Telemetry.Ending.INDETERMINATE;
+            case WriteOutcome.Rejected rejected
+            when rejected.why() == WriteOutcome.Why.OVERLOADED -> Telemetry.Ending.SHED;
+            default -> Telemetry.Ending.REJECTED;
+        };
     }
 }

@@ -58,28 +58,30 @@ final class Patches {
 
     /** Empty for an outcome that other writes have too. */
     static Optional<Problem> refusal(WriteOutcome outcome) {
-        if (outcome instanceof WriteOutcome.PlainValue) {
-            return Optional.of(Problem.of(
-                    409,
-                    "plain-value",
-                    "the key has a value that a put wrote, which has no fields: get the value, and turn it into"
-                            + " fields by a PATCH of the type " + Headers.WHOLE_OBJECT
-                            + " with its context; or patch another key"));
-        } else if (outcome instanceof WriteOutcome.NoPatches) {
-            return Optional.of(Problem.of(
-                    409,
-                    "last-write-wins",
-                    "a store with conflictResolution: LastWriteWins keeps one version of a key and takes no patches:"
-                            + " put the whole value"));
-        } else if (outcome instanceof WriteOutcome.ObjectTooLarge large) {
-            String excess = large.bytes() > large.bytesMax()
-                    ? large.bytesMax() + " bytes, and this patch would give it " + large.bytes()
-                    : FieldChange.FIELDS_MAX + " fields, and this patch would give it " + large.fields();
-            return Optional.of(Problem.of(
-                    413,
-                    "object-too-large",
-                    "an object may have at most " + excess + ": remove fields, or divide them among several keys"));
-        }
-        return Optional.empty();
+        return switch (outcome) {
+            case WriteOutcome.PlainValue _ ->
+                Optional.of(Problem.of(
+                        409,
+                        "plain-value",
+                        "the key has a value that a put wrote, which has no fields: get the value, and turn it into"
+                                + " fields by a PATCH of the type " + Headers.WHOLE_OBJECT
+                                + " with its context; or patch another key"));
+            case WriteOutcome.NoPatches _ ->
+                Optional.of(Problem.of(
+                        409,
+                        "last-write-wins",
+                        "a store with conflictResolution: LastWriteWins keeps one version of a key and takes no"
+                                + " patches: put the whole value"));
+            case WriteOutcome.ObjectTooLarge large -> {
+                String excess = large.bytes() > large.bytesMax()
+                        ? large.bytesMax() + " bytes, and this patch would give it " + large.bytes()
+                        : FieldChange.FIELDS_MAX + " fields, and this patch would give it " + large.fields();
+                yield Optional.of(Problem.of(
+                        413,
+                        "object-too-large",
+                        "an object may have at most " + excess + ": remove fields, or divide them among several keys"));
+            }
+            default -> Optional.empty();
+        };
     }
 }

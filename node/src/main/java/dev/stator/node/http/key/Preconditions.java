@@ -139,7 +139,7 @@ public final class Preconditions {
         if (tags.isEmpty()) {
             throw Refused.badRequest(header + " is empty");
         }
-        return tags;
+        return List.copyOf(tags);
     }
 
     private static Refused tooLong(String header) {

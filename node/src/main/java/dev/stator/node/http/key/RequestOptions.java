@@ -57,7 +57,7 @@ public final class RequestOptions {
             return TIMEOUT_DEFAULT_MILLIS;
         }
         long millis = Durations.parse(text.strip())
-                .filter(any -> text.strip().endsWith("s"))
+                .filter(_ -> text.strip().endsWith("s"))
                 .orElseThrow(() -> Refused.badRequest("Stator-Timeout must be like 500ms or 2s, not '" + text + "'"))
                 .toMillis();
         if (millis == 0) {

@@ -24,63 +24,67 @@ final class WriteAnswers {
 
     Answer of(ClientWrite write, HttpHeaders request, WriteOutcome outcome) {
         Key key = write.key();
-        if (outcome instanceof WriteOutcome.Written written) {
-            Answer answer = new Answer(204)
-                    .header(Headers.CONTEXT, tokens.encode(key, written.context()))
-                    .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
-                    .header(Headers.WRITE, writeHeader(written));
-            expiry(write, written).ifPresent(moment -> answer.header(Headers.EXPIRES, Representation.expires(moment)));
-            return write.isDelete()
-                    ? answer
-                    : answer.header(
-                            HttpHeaderNames.ETAG, '"' + written.identity().toString() + '"');
-        } else if (outcome instanceof WriteOutcome.NothingToDelete) {
-            return new Answer(204)
-                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
-                    .header(Headers.SIBLINGS, "0");
-        } else if (outcome instanceof WriteOutcome.NothingToRenew) {
-            return notApplied(404, "not-found", "the key has no value to renew")
-                    .answer()
-                    .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY));
-        } else if (outcome instanceof WriteOutcome.ConditionFailed) {
-            return Preconditions.failed(request).ofWrite().answer();
-        } else if (outcome instanceof WriteOutcome.TooManySiblings tooMany) {
-            return notApplied(
-                            428,
-                            "too-many-siblings",
-                            "the key has " + tooMany.siblings() + " concurrent versions of " + tooMany.bytes()
-                                    + " bytes together, and this write would add to them: get the key, merge, and"
-                                    + " write with the Stator-Context of the get")
-                    .with("siblings", tooMany.siblings())
-                    .answer();
-        } else if (outcome instanceof WriteOutcome.ContextOutdated) {
-            return notApplied(
-                            428,
-                            "context-outdated",
-                            "the key has too many versions for a context to name them all, and some of the older ones"
-                                    + " have changed since the get: get the key again, and write with the new"
-                                    + " Stator-Context")
-                    .answer();
-        } else if (outcome instanceof WriteOutcome.Rejected rejected) {
-            return KeyResource.unavailable(rejected.why(), rejected.available(), rejected.required())
-                    .with("outcome", Problem.NOT_APPLIED)
-                    .answer();
-        } else if (outcome instanceof WriteOutcome.Indeterminate unknown) {
-            return Problem.of(
-                            504,
-                            "write-unknown",
-                            unknown.acks() + " of " + unknown.required()
-                                    + " required replicas acknowledged the write in time; it may or may not be applied:"
-                                    + " retry with the same Stator-Write-Id")
-                    .with("outcome", Problem.UNKNOWN)
-                    .with("acks", unknown.acks())
-                    .with("required", unknown.required())
-                    .answer();
-        }
-        return Patches.refusal(outcome)
-                .orElseThrow(() -> new IllegalStateException("no such outcome: " + outcome))
-                .ofWrite()
-                .answer();
+        return switch (outcome) {
+            case WriteOutcome.Written written -> {
+                Answer answer = new Answer(204)
+                        .header(Headers.CONTEXT, tokens.encode(key, written.context()))
+                        .header(Headers.SIBLINGS, Integer.toString(written.siblings()))
+                        .header(Headers.WRITE, writeHeader(written));
+                expiry(write, written)
+                        .ifPresent(moment -> answer.header(Headers.EXPIRES, Representation.expires(moment)));
+                yield write.isDelete()
+                        ? answer
+                        : answer.header(
+                                HttpHeaderNames.ETAG, '"' + written.identity().toString() + '"');
+            }
+            case WriteOutcome.NothingToDelete _ ->
+                new Answer(204)
+                        .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY))
+                        .header(Headers.SIBLINGS, "0");
+            case WriteOutcome.NothingToRenew _ ->
+                notApplied(404, "not-found", "the key has no value to renew")
+                        .answer()
+                        .header(Headers.CONTEXT, tokens.encode(key, CausalContext.EMPTY));
+            case WriteOutcome.ConditionFailed _ ->
+                Preconditions.failed(request).ofWrite().answer();
+            case WriteOutcome.TooManySiblings tooMany ->
+                notApplied(
+                                428,
+                                "too-many-siblings",
+                                "the key has " + tooMany.siblings() + " concurrent versions of " + tooMany.bytes()
+                                        + " bytes together, and this write would add to them: get the key, merge, and"
+                                        + " write with the Stator-Context of the get")
+                        .with("siblings", tooMany.siblings())
+                        .answer();
+            case WriteOutcome.ContextOutdated _ ->
+                notApplied(
+                                428,
+                                "context-outdated",
+                                "the key has too many versions for a context to name them all, and some of the older"
+                                        + " ones have changed since the get: get the key again, and write with the new"
+                                        + " Stator-Context")
+                        .answer();
+            case WriteOutcome.Rejected rejected ->
+                KeyResource.unavailable(rejected.why(), rejected.available(), rejected.required())
+                        .with("outcome", Problem.NOT_APPLIED)
+                        .answer();
+            case WriteOutcome.Indeterminate unknown ->
+                Problem.of(
+                                504,
+                                "write-unknown",
+                                unknown.acks() + " of " + unknown.required()
+                                        + " required replicas acknowledged the write in time; it may or may not be"
+                                        + " applied: retry with the same Stator-Write-Id")
+                        .with("outcome", Problem.UNKNOWN)
+                        .with("acks", unknown.acks())
+                        .with("required", unknown.required())
+                        .answer();
+            default ->
+                Patches.refusal(outcome)
+                        .orElseThrow(() -> new IllegalStateException("no such outcome: " + outcome))
+                        .ofWrite()
+                        .answer();
+        };
     }
 
     /**

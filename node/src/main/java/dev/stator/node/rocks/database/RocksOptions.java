@@ -77,7 +77,7 @@ public record RocksOptions(
                 Math.min(Math.max(least, Math.min(diskBytes / TABLES_PER_DISK, TABLE_BYTES_MAX)), most),
                 3,
                 Math.min(Math.max(2, processors / 2 + 1), 8),
-                Math.min(Math.max(8, 4 * processors), 64),
+                Math.clamp(4L * processors, 8, 64),
                 1024,
                 4 * MIB,
                 Duration.ofMillis(800),

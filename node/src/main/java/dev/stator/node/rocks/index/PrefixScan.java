@@ -149,9 +149,7 @@ public final class PrefixScan {
         Key last = scans.lastKey(partition);
         if (last != null
                 && (entries.isEmpty()
-                        || Storage.SCAN_ORDER.compare(
-                                        last, entries.get(entries.size() - 1).key())
-                                > 0)) {
+                        || Storage.SCAN_ORDER.compare(last, entries.getLast().key()) > 0)) {
             read(last, wanted.values(), entries);
         }
         return !entries.isEmpty();

@@ -126,7 +126,7 @@ record JobPod(Pod pod, Optional<Instant> hostLostAt) {
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("NOTE: Picked up ")) // Java names its options
                 .toList();
-        String last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
+        String last = lines.isEmpty() ? null : lines.getLast();
         return lines.stream()
                 .filter(line -> line.startsWith(ERROR) && !line.startsWith(WARNING))
                 .reduce((earlier, later) -> later)

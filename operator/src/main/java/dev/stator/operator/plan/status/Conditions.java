@@ -237,7 +237,7 @@ public final class Conditions {
                         Reason.OtherStorageClass,
                         "these volumes keep another StorageClass than their pool names: " + Obstacles.listed(others)
                                 + "; to change it, see \"Move to a new pool\" in docs/operate/DRAINS.md"))
-                .filter(any -> !others.isEmpty());
+                .filter(_ -> !others.isEmpty());
     }
 
     private ConditionValue degraded() {

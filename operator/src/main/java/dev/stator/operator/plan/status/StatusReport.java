@@ -256,7 +256,7 @@ public final class StatusReport {
     private static List<KeyValueStoreStatus.Member> members(
             KeyValueStore store, RingState ring, RingHealth live, Observed seen, Set<String> impaired) {
         Comparator<Member> byName = Comparator.comparing((Member member) -> PoolSizes.poolOf(member.name()))
-                .thenComparing(member -> PoolSizes.ordinalOf(member.name()));
+                .thenComparingInt(member -> PoolSizes.ordinalOf(member.name()));
         Set<String> weightless = store.nodes().stream()
                 .filter(node -> node.capacityWeight() == 0)
                 .map(NodeSlot::name)
