@@ -23,15 +23,28 @@ jobs:
     env:
       PART: ""
     steps: &steps
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with:
         fetch-depth: 0 # tests build earlier releases from the history
         persist-credentials: false
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 17
+        java-version: 25
         cache: maven
+    # Python, Go and Node.js run the examples.
+    - uses: actions/setup-python@v7
+      with:
+        python-version-file: .python-version
+    - uses: actions/setup-go@v7
+      with:
+        go-version: "1.27"
+        cache: false
+    - uses: actions/setup-node@v7
+      with:
+        node-version: 26
+    - name: Choose a compiler of C23
+      run: sudo update-alternatives --install /usr/bin/cc cc /usr/bin/gcc-14 100
     - uses: mamba-org/setup-micromamba@v3 # .ci/install gets SeaweedFS with it
       with:
         init-shell: none

@@ -14,7 +14,7 @@ jobs:
     env:
       REGISTRY: ${{ vars.REGISTRY }} # without it, the images are only files of the release
     steps:
-    - uses: actions/checkout@v5
+    - uses: actions/checkout@v7
       with:
         persist-credentials: false
     - name: Check that the tag names the version
@@ -25,7 +25,10 @@ jobs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        java-version: 17
+        java-version: 25
+    - uses: actions/setup-node@v7
+      with:
+        node-version: 26
     - name: Log in to the registry
       if: env.REGISTRY != ''
       env:

@@ -191,7 +191,7 @@ function sparedBy(options) {
  * outside the promise, so that an exception of the callback is not taken for a failure of the store.
  */
 function report(callback, call) {
-  const promise = new Promise((resolve) => resolve(call()));
+  const promise = Promise.try(call);
   if (typeof callback !== 'function') {
     promise.catch(() => {});
     return promise;

@@ -1,10 +1,12 @@
 // Changes a shopping cart and prints it: go run cart.go KEY [add|remove ITEM | clear]. See docs/develop/APPLICATIONS.md.
+
+//go:build go1.27
+
 package main
 
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
@@ -17,6 +19,7 @@ import (
 	"os"
 	"strconv"
 	"time"
+	"uuid"
 )
 
 // Each new connection reads the CA's file, which changes when the store gets a new CA.
@@ -71,7 +74,7 @@ func send(method, key string, header http.Header, body []byte) (int, []byte) {
 
 // write makes all attempts one write by a write ID. With Stator-Retry, a late attempt deletes no later value.
 func write(method, key string, header http.Header, body []byte) {
-	header.Set("Stator-Write-Id", fmt.Sprintf("%x", must(io.ReadAll(io.LimitReader(rand.Reader, 16)))))
+	header.Set("Stator-Write-Id", uuid.New().String())
 	header.Set("Stator-Retry", "true")
 	send(method, key, header, body)
 }

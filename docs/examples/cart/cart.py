@@ -1,3 +1,7 @@
+# /// script
+# requires-python = ">=3.15"
+# dependencies = ["requests"]
+# ///
 """Changes a shopping cart and prints it: python3 cart.py KEY [add|remove ITEM | clear]. See docs/develop/APPLICATIONS.md."""
 import os, sys, time, uuid
 
@@ -6,7 +10,7 @@ import requests
 store = requests.Session()  # It reads the CA's file for each new connection.
 
 
-def send(method, key, results, headers={}, body=None):
+def send(method, key, results, headers=frozendict(), body=None):
     """Sends the same request again and again for up to 20 s. Only the deadline changes."""
     end = time.monotonic() + 20
     while True:
@@ -31,7 +35,7 @@ def send(method, key, results, headers={}, body=None):
     sys.exit(f"{method} {key} is not confirmed: {problem}")
 
 
-def write(method, key, headers={}, body=None):
+def write(method, key, headers=frozendict(), body=None):
     """The write ID makes all attempts one write. With Stator-Retry, a late attempt deletes no later value."""
     send(method, key, [204], headers | {"Stator-Write-Id": str(uuid.uuid4()), "Stator-Retry": "true"}, body)
 

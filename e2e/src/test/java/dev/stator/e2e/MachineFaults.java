@@ -47,7 +47,7 @@ public final class MachineFaults {
             try (InputStream text = Objects.requireNonNull(MachineFaults.class.getResourceAsStream("faults.c"))) {
                 Files.copy(text, directory.resolve("faults.c"));
             }
-            shell.bash("cc -shared -fPIC -O2 -o libfaults.so faults.c -ldl", Eventually.GUARD_SECONDS)
+            shell.bash("cc -std=c23 -shared -fPIC -O2 -o libfaults.so faults.c -ldl", Eventually.GUARD_SECONDS)
                     .orFail();
             Files.createDirectory(faults.orders);
             for (int node = 0; node < NODES; node++) {

@@ -45,92 +45,91 @@ static void follow(int shared) {
     if (shared < 0) return;
     void *memory = ftruncate(shared, sizeof(struct orders)) != 0
         ? MAP_FAILED
-        : mmap(NULL, sizeof(struct orders), PROT_READ | PROT_WRITE, MAP_SHARED, shared, 0);
+        : mmap(nullptr, sizeof(struct orders), PROT_READ | PROT_WRITE, MAP_SHARED, shared, 0);
     close(shared);
     if (memory == MAP_FAILED) return;
     struct timespec now;
     real_gettime(CLOCK_MONOTONIC, &now);
-    began = now.tv_sec * 1000000000LL + now.tv_nsec;
+    began = now.tv_sec * 1'000'000'000LL + now.tv_nsec;
     orders = memory;
 }
 
-__attribute__((constructor)) static void wake(void) {
+[[gnu::constructor]] static void wake() {
     real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
     real_fsync = dlsym(RTLD_NEXT, "fsync");
     real_fdatasync = dlsym(RTLD_NEXT, "fdatasync");
-    if (getenv("TEST_FAULTS_FILE") != NULL) follow(open(getenv("TEST_FAULTS_FILE"), O_RDWR | O_CREAT, 0666));
+    if (getenv("TEST_FAULTS_FILE") != nullptr) follow(open(getenv("TEST_FAULTS_FILE"), O_RDWR | O_CREAT, 0666));
     const char *directory = getenv("STATOR_TEST_FAULTS");
     int cmdline = open("/proc/self/cmdline", O_RDONLY);
     static char words[1 << 16];
     ssize_t length = cmdline < 0 ? 0 : read(cmdline, words, sizeof words - 1);
     if (cmdline >= 0) close(cmdline);
-    if (directory == NULL || length <= 0) return;
+    if (directory == nullptr || length <= 0) return;
     char *last = words;
     for (char *word = words; word < words + length; word += strlen(word) + 1) last = word;
     char *file = strrchr(last, '/');
-    if (file == NULL || strcmp(file, "/node.properties") != 0) return;
+    if (file == nullptr || strcmp(file, "/node.properties") != 0) return;
     *file = 0;
     char *name = strrchr(last, '/');
-    if (name == NULL) return;
+    if (name == nullptr) return;
     char path[4096];
     snprintf(path, sizeof path, "%s%s", directory, name);
     follow(open(path, O_RDWR));
 }
 
-static int64_t off(void) {
-    if (orders == NULL) return 0;
+static int64_t off() {
+    if (orders == nullptr) return 0;
     int64_t nanos = orders->ahead;
     if (orders->drift != 0) {
         struct timespec now;
         real_gettime(CLOCK_MONOTONIC, &now);
-        int64_t since = now.tv_sec * 1000000000LL + now.tv_nsec - began;
+        int64_t since = now.tv_sec * 1'000'000'000LL + now.tv_nsec - began;
         nanos += (int64_t)((double)since * (double)orders->drift / 1e9);
     }
     return nanos;
 }
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
-    if (real_gettime == NULL) real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
+    if (real_gettime == nullptr) real_gettime = dlsym(RTLD_NEXT, "clock_gettime");
     int result = real_gettime(clock, time);
     if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) {
-        int64_t nanos = time->tv_sec * 1000000000LL + time->tv_nsec + off();
-        time->tv_sec = nanos / 1000000000LL;
-        time->tv_nsec = nanos % 1000000000LL;
+        int64_t nanos = time->tv_sec * 1'000'000'000LL + time->tv_nsec + off();
+        time->tv_sec = nanos / 1'000'000'000LL;
+        time->tv_nsec = nanos % 1'000'000'000LL;
     }
     return result;
 }
 
-int gettimeofday(struct timeval *restrict time, void *restrict zone) {
+int gettimeofday(struct timeval *restrict time, void *restrict) {
     struct timespec now;
     int result = clock_gettime(CLOCK_REALTIME, &now);
     time->tv_sec = now.tv_sec;
     time->tv_usec = now.tv_nsec / 1000;
-    (void)zone;
     return result;
 }
 
 time_t time(time_t *where) {
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
-    if (where != NULL) *where = now.tv_sec;
+    if (where != nullptr) *where = now.tv_sec;
     return now.tv_sec;
 }
 
-static int fails(void) {
-    if (orders == NULL) return 0;
+static bool fails() {
+    if (orders == nullptr) return false;
     for (int64_t left = orders->failing; left > 0; left = orders->failing) {
         if (__sync_bool_compare_and_swap(&orders->failing, left, left - 1)) {
             __sync_fetch_and_add(&orders->failed, 1);
             errno = EIO;
-            return 1;
+            return true;
         }
     }
-    return 0;
+    return false;
 }
 
-static void delay(void) {
-    int64_t nanos = orders == NULL ? 0 : orders->delay;
-    struct timespec left = {nanos / 1000000000LL, nanos % 1000000000LL};
+static void delay() {
+    int64_t nanos = orders == nullptr ? 0 : orders->delay;
+    struct timespec left = {nanos / 1'000'000'000LL, nanos % 1'000'000'000LL};
     while (nanos > 0 && nanosleep(&left, &left) != 0 && errno == EINTR) {}
 }
 
@@ -147,7 +146,7 @@ int fdatasync(int file) {
 static int measure(const char *function, const char *path, struct statvfs *space) {
     int (*real)(const char *, struct statvfs *) = dlsym(RTLD_NEXT, function);
     int result = real(path, space);
-    if (result == 0 && orders != NULL && orders->used != 0) {
+    if (result == 0 && orders != nullptr && orders->used != 0) {
         space->f_bfree = space->f_bavail = space->f_blocks / 100 * (100 - orders->used);
     }
     return result;

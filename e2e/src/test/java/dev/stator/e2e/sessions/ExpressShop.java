@@ -31,7 +31,7 @@ record ExpressShop(Path project) {
         Path project = Files.createTempDirectory(directory, "project");
         Shell shell = new Shell(project);
         assumeThat(shell.run(List.of("bash", "-c", HAS_TOOLS), GUARD_SECONDS).exit())
-                .as("Node.js 20 or newer, npm and OpenSSL are installed")
+                .as("Node.js 26 or newer, npm and OpenSSL are installed")
                 .isZero();
         shell.set("TESTS", Path.of("../express-session/test").toRealPath().toString());
         shell.set("PACKAGE", source.toRealPath().toString());
