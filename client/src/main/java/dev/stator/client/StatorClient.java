@@ -117,7 +117,11 @@ public final class StatorClient implements AutoCloseable {
     @SuppressWarnings("deprecation")
     private static EventLoopGroup group() {
         ThreadFactory threads = new DefaultThreadFactory("stator-client", true);
-        return Epoll.isAvailable() ? new EpollEventLoopGroup(1, threads) : new NioEventLoopGroup(1, threads);
+        // With a conditional expression, the class file would name their common superclass, which Netty 4.1 lacks.
+        if (Epoll.isAvailable()) {
+            return new EpollEventLoopGroup(1, threads);
+        }
+        return new NioEventLoopGroup(1, threads);
     }
 
     /** Opens a client, which fetches the ring in the background. */
