@@ -35,8 +35,8 @@ final class WriteMutants {
                     .in(
                             "coordinator/WriteDecider",
                             "keep(record, record.state().merge(fetched), same.ack(), at);",
-                            "int w = context.settings.writeQuorum();"
-                                    + " next.end(decided(record.state(), same.ack(), at).written(at, w, 0, w));"),
+                            "{ int w = context.settings.writeQuorum();"
+                                    + " next.end(decided(record.state(), same.ack(), at).written(at, w, 0, w)); }"),
             breaking("rule 12: the same write makes no new dot", "retry makes a new version")
                     .foundBy(94)
                     .in("coordinator/WriteDecision", "if (!here.isEmpty()) {", "if (here.size() > 99) {"),
