@@ -125,6 +125,6 @@ public class Pages {
     }
 
     private CompletableFuture<String> signal(String name) {
-        return signals.computeIfAbsent(name, _ -> new CompletableFuture<>());
+        return signals.computeIfAbsent(name, absent -> new CompletableFuture<>());
     }
 }
