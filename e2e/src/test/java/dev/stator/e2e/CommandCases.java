@@ -243,7 +243,8 @@ abstract class CommandCases {
                 .out();
 
         for (int node = 0; node < 3; node++) {
-            assertThat(page).contains(cluster.node(node).name() + "</span>");
+            // On a busy machine, the page may rightly mark a member as slow.
+            assertThat(page).containsPattern(cluster.node(node).name() + "(<span class=\"down\"> slow</span>)?</span>");
         }
         assertThat(page)
                 .contains("&lt;b id=bold&gt;", "<td>4 B</td>", "33.3 %")
