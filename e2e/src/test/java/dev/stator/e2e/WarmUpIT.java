@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts nodes of an empty store with their warm-up. It has four nodes, so that some writes are forwarded. */
 @Tag("ci")
-@Tag("alone") // on a busy machine, a node may suspect a peer and end its warm-up
+@Tag("alone") // on a busy machine, a node may lose a connection and end its warm-up
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WarmUpIT {
     private static final List<String> METRICS_OF_CLIENTS = List.of(

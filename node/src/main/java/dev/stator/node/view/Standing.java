@@ -19,6 +19,11 @@ public record Standing(Liveness liveness, boolean isConnected, boolean isSlow, D
         return liveness == Liveness.ALIVE && isConnected && disk != DiskState.IN_DOUBT;
     }
 
+    /** Is the node reachable, or would it be but for a suspicion that it may still contradict? */
+    public boolean isReachableOrSuspect() {
+        return liveness != Liveness.DEAD && isConnected && disk != DiskState.IN_DOUBT;
+    }
+
     /** Can a put count on the node (PROTOCOL §2)? A suspect is usable. */
     boolean isUsable() {
         return liveness != Liveness.DEAD && disk.takesWrites();

@@ -34,7 +34,10 @@ final class WarmUpDecision {
         return Optional.empty();
     }
 
+    /** A suspect counts, since this node's first TLS handshake with a peer can take longer than its first probe. */
     private static boolean isOtherInReach(ClusterView view, DiskId node) {
-        return !node.equals(view.self()) && view.isAdmitted(node) && view.isReachable(node);
+        return !node.equals(view.self())
+                && view.isAdmitted(node)
+                && view.standing(node).isReachableOrSuspect();
     }
 }

@@ -3,7 +3,9 @@ package dev.stator.node.warmup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.stator.node.kernel.StoreSettings;
+import dev.stator.node.message.DiskState;
 import dev.stator.node.view.ClusterView;
+import dev.stator.node.view.Liveness;
 import dev.stator.node.view.Standing;
 import dev.stator.ring.DiskId;
 import dev.stator.ring.Endpoint;
@@ -47,6 +49,23 @@ class WarmUpDecisionTest {
     @Test
     void nodeServesIfAnotherOwnerOfItsPartitionIsDown() {
         assertThat(reasonToServe(view.with(A, Standing.GONE), 2, 2, Set.of(B))).contains(NEEDED);
+    }
+
+    @Test
+    void suspicionOfAConnectedPeerDoesNotEndTheWarmUp() {
+        Standing suspect = new Standing(Liveness.SUSPECT, true, false, DiskState.OK);
+
+        assertThat(reasonToServe(view.with(A, suspect), 2, 2, Set.of(B))).isEmpty();
+        assertThat(reasonToServe(view.with(C, suspect), 2, 2, Set.of(C))).isEmpty();
+    }
+
+    @Test
+    void nodeServesOnceASuspectHasLostItsConnectionOrIsDead() {
+        Standing disconnected = new Standing(Liveness.SUSPECT, false, false, DiskState.OK);
+        Standing dead = new Standing(Liveness.DEAD, true, false, DiskState.OK);
+
+        assertThat(reasonToServe(view.with(A, disconnected), 2, 2, Set.of(B))).contains(NEEDED);
+        assertThat(reasonToServe(view.with(A, dead), 2, 2, Set.of(B))).contains(NEEDED);
     }
 
     @Test
