@@ -10,6 +10,12 @@ public record Metrics(String text) {
         return samples(name, "").sum();
     }
 
+    /** Returns what the last collection of G1's old generation has left in it; 0 before the first. */
+    public long oldGenerationBytes() {
+        return (long)
+                samples("jvm_memory_pool_collection_used_bytes", "G1 Old Gen").sum();
+    }
+
     int reachableMembers() {
         return (int) samples("stator_members", "\"reachable\"").sum();
     }

@@ -46,6 +46,25 @@ class DecisionsTest {
     }
 
     @Test
+    void memoryIsDescribedByTheAgeOfTheProcessThatRanLongest() {
+        MemoryByAge memory = new MemoryByAge();
+        memory.add("a", 1, MemoryByAge.Part.HEAP, 0, 900 << 20);
+        for (int minute = 0; minute < 25; minute++) {
+            double seconds = 300 + 60 * minute;
+            memory.add("a", 2, MemoryByAge.Part.HEAP, seconds, (minute == 3 ? 900 : 100) << 20);
+            memory.add("a", 2, MemoryByAge.Part.NATIVE, seconds, (200 + minute) << 20);
+            memory.add("a", 2, MemoryByAge.Part.OLD_GENERATION, seconds, minute == 15 ? 50 << 20 : 0);
+        }
+
+        assertThat(memory.describe())
+                .startsWith(
+                        "memory of a process of a that ran for 24 minutes, as medians of 10 minutes, in MiB:",
+                        "  resident heap: 100, 100, 100",
+                        "  old generation after a collection: -, 50, -",
+                        "  resident outside of the heap: 205, 215, 222");
+    }
+
+    @Test
     void contextMayGrowOnlyWithTheProcessesOfNodes() {
         assertThat(Resource.CONTEXT.levelsOff(contexts(index -> 5 + index / 4))).isTrue();
         assertThat(Resource.CONTEXT.levelsOff(contexts(index -> 5))).isFalse();

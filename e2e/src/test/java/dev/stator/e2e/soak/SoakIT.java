@@ -29,6 +29,7 @@ class SoakIT {
 
         assertThat(result.err()).contains("deleted");
         assertThat(result.out()).contains("PASSED").doesNotContain("the network is not cut");
+        assertThat(result.out()).containsPattern("resident heap: \\d").containsPattern("outside of the heap: \\d");
         assertThat(result.out())
                 .contains(Stream.of(Fault.values()).map(Fault::word).toList());
     }

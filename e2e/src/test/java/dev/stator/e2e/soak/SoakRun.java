@@ -102,6 +102,7 @@ final class SoakRun extends WorkDirectory {
         report.add("the linked store, which may fail while its node restarts: " + failures + " failed of "
                 + linkedTraffic.summary());
         judgeResources(timeline.underLoad());
+        report.addAll(timeline.describeMemoryByAge());
         compare();
         end(limiting);
         health.checkLogs();
@@ -192,6 +193,7 @@ final class SoakRun extends WorkDirectory {
         double ended = timeline.seconds();
         clients.recovered(health.await());
         double recovered = timeline.seconds();
+        timeline.sampleOldGenerations();
         TimeUnit.SECONDS.sleep(settings.faultSecondsMax() / 4);
         clients.requireRunning();
         Progress.say(

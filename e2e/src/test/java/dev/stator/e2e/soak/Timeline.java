@@ -40,6 +40,7 @@ final class Timeline {
     private final List<Sample> samples = new CopyOnWriteArrayList<>();
     private final Set<Long> pids = new HashSet<>();
     private final List<Span> spans = new CopyOnWriteArrayList<>();
+    private final MemoryByAge memory = new MemoryByAge();
 
     Timeline(Stores stores, Traffic traffic, long heapBytesMax, Path directory, String title) throws IOException {
         this.stores = stores;
@@ -68,10 +69,13 @@ final class Timeline {
         int descriptors = 0;
         for (LocalStore store : List.of(stores.main(), stores.linked())) {
             for (Node node : store.nodes()) {
-                resident = Math.max(
-                        resident,
-                        Proc.usage(node.pid()).map(ProcessUsage::residentBytes).orElse(0L));
-                outsideOfHeap = Math.max(outsideOfHeap, Proc.residentBytesOutsideOfHeap(node.pid(), heapBytesMax));
+                long nativeBytes = Proc.residentBytesOutsideOfHeap(node.pid(), heapBytesMax);
+                long residentBytes =
+                        Proc.usage(node.pid()).map(ProcessUsage::residentBytes).orElse(0L);
+                note(node, MemoryByAge.Part.HEAP, residentBytes - nativeBytes);
+                note(node, MemoryByAge.Part.NATIVE, nativeBytes);
+                resident = Math.max(resident, residentBytes);
+                outsideOfHeap = Math.max(outsideOfHeap, nativeBytes);
                 descriptors = Math.max(descriptors, Proc.descriptors(node.pid()).size());
             }
         }
@@ -95,6 +99,23 @@ final class Timeline {
                 pids.size());
         samples.add(sample);
         Files.writeString(directory.resolve("samples.csv"), sample.csv() + "\n", StandardOpenOption.APPEND);
+    }
+
+    /** Asks the nodes for their metrics, so none may be paused. */
+    void sampleOldGenerations() throws IOException {
+        for (LocalStore store : List.of(stores.main(), stores.linked())) {
+            for (Node node : store.nodes()) {
+                note(node, MemoryByAge.Part.OLD_GENERATION, node.metrics().oldGenerationBytes());
+            }
+        }
+    }
+
+    private synchronized void note(Node node, MemoryByAge.Part part, long bytes) {
+        memory.add(node.name(), node.pid(), part, seconds(), bytes);
+    }
+
+    synchronized List<String> describeMemoryByAge() {
+        return memory.describe();
     }
 
     /** Returns the samples from the time at which the clients began. */
