@@ -25,6 +25,9 @@ public interface Telemetry {
         NOT_FOUND,
         CONDITION_FAILED,
         TOO_MANY_SIBLINGS,
+        /** The write does not suit its key or its store, such as a patch of a plain value. It raises no alert. */
+        CLIENT_ERROR,
+        /** The store could not take the write. */
         REJECTED,
         SHED,
         INDETERMINATE,

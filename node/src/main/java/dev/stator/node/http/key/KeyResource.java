@@ -395,9 +395,12 @@ public final class KeyResource {
             case WriteOutcome.ConditionFailed _ -> Telemetry.Ending.CONDITION_FAILED;
             case WriteOutcome.TooManySiblings _ -> Telemetry.Ending.TOO_MANY_SIBLINGS;
             case WriteOutcome.Indeterminate _ -> Telemetry.Ending.INDETERMINATE;
-            case WriteOutcome.Rejected rejected
-            when rejected.why() == WriteOutcome.Why.OVERLOADED -> Telemetry.Ending.SHED;
-            default -> Telemetry.Ending.REJECTED;
+            case WriteOutcome.ContextOutdated _,
+                    WriteOutcome.PlainValue _,
+                    WriteOutcome.NoPatches _,
+                    WriteOutcome.ObjectTooLarge _ -> Telemetry.Ending.CLIENT_ERROR;
+            case WriteOutcome.Rejected rejected ->
+                rejected.why() == WriteOutcome.Why.OVERLOADED ? Telemetry.Ending.SHED : Telemetry.Ending.REJECTED;
         };
     }
 }
