@@ -12,7 +12,7 @@ import java.util.Optional;
  * One version of a key's value, in a file or in a store.
  *
  * @param value the array itself, not a copy
- * @param contentType never empty
+ * @param contentType never empty, and without spaces around it, as a store keeps it
  * @param modified when it was written
  * @param expires when it counts as deleted
  * @param fields present if the value is known to be an object that takes patches
@@ -41,7 +41,7 @@ public record Version(
     private static final Duration CLOCKS_APART = Duration.ofSeconds(10);
 
     public Version {
-        contentType = contentType.isEmpty() ? BYTES : contentType;
+        contentType = contentType.isBlank() ? BYTES : contentType.strip();
     }
 
     public Version(byte[] value, String contentType, Optional<Instant> modified, Optional<Instant> expires) {

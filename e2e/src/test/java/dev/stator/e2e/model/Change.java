@@ -66,7 +66,7 @@ interface Change {
 
         @Override
         public Key applyTo(Key key, Set<Key.Version> context, Instant expires) {
-            return key.put(new Value.Plain(type, text, expires), context);
+            return key.put(new Value.Plain(type.strip(), text, expires), context);
         }
 
         @Override

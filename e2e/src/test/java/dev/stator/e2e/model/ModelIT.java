@@ -2,6 +2,7 @@ package dev.stator.e2e.model;
 
 import dev.stator.e2e.model.Calendar.Lifetime;
 import java.io.IOException;
+import java.util.List;
 import java.util.OptionalInt;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -74,6 +75,11 @@ class ModelIT extends Stories {
                 new Commands.Restore(OptionalInt.of(1), "", true),
                 new Commands.Import(0, true),
                 new Commands.Drill(0));
+    }
+
+    @Property(tries = 1)
+    void spacesAroundAContentTypeInABatchAreDropped() {
+        tell(new Batch(List.of(write("cart", new Change.Put(" text/plain ", "milk"), Lifetime.HOUR))));
     }
 
     private static Write write(String key, Change change, Lifetime lifetime) {

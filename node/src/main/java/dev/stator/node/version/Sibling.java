@@ -101,9 +101,12 @@ public final class Sibling {
         return type;
     }
 
-    /** As the client gave it; empty for a part of an object. */
+    /**
+     * As the client gave it; empty for a part of an object. A stored type may have spaces around it, which HTTP/2
+     * forbids in a header.
+     */
     public String contentType() {
-        return type.role() == FieldRole.NONE ? type.label() : "";
+        return type.role() == FieldRole.NONE ? type.label().strip() : "";
     }
 
     public FieldRole role() {

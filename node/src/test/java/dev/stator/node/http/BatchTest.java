@@ -9,6 +9,7 @@ import dev.stator.node.http.batch.BatchField;
 import dev.stator.node.http.batch.BatchRun;
 import dev.stator.node.message.ClientWrite;
 import dev.stator.node.message.Condition;
+import dev.stator.node.message.Operation;
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.version.CausalContext;
@@ -86,6 +87,15 @@ class BatchTest extends BothVersions {
                 .extracting(ScriptedGateway.Asked::key)
                 .containsExactly(Key.of(new byte[] {(byte) 0xff, 'x'}));
         assertThat(results(batch())).isEmpty();
+    }
+
+    @Test
+    void spacesAroundAContentTypeAreDroppedAsInAHeader() throws Exception {
+        results(batch("{'op':'put','key':'a','value':'','contentType':' text/plain; a=b '}"));
+
+        assertThat(servers.gateway().writes())
+                .extracting(asked -> asked.write().operation())
+                .containsExactly(new Operation.Put("text/plain; a=b"));
     }
 
     @Test

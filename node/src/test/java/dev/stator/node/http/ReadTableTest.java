@@ -50,6 +50,16 @@ class ReadTableTest extends BothVersions {
     }
 
     @Test
+    void valueWhoseStoredTypeHasSpacesAroundItIsReadable() throws Exception {
+        servers.gateway().reads(holding("milk", " text/plain "));
+
+        HttpResponse<String> answer = get();
+
+        assertThat(answer.body()).isEqualTo("milk");
+        assertThat(header(answer, "content-type")).isEqualTo("text/plain");
+    }
+
+    @Test
     void linksOfAKeyInTheQueryLeadToItsVersions() throws Exception {
         KeyState state = siblings("milk", "beer");
         servers.gateway().reads(state);

@@ -301,7 +301,7 @@ public final class KeyResource {
     /** The content type of a put. It leaves room for the lifetime of a version that is to expire. */
     private static String contentType(HttpHeaders headers) throws Refused {
         String given = RequestOptions.only(headers, HttpHeaderNames.CONTENT_TYPE);
-        String stored = given == null ? "" : ImportMarks.storedType(given, headers.get(Headers.WRITE_ID, ""));
+        String stored = given == null ? "" : ImportMarks.storedType(given.strip(), headers.get(Headers.WRITE_ID, ""));
         String type = stored.isBlank() ? Headers.OCTET_STREAM.toString() : stored;
         boolean staysForEver = !RequestOptions.hasExpiry(headers);
         int lengthMax = CONTENT_TYPE_MAX - (staysForEver ? 0 : StoredType.TTL_LENGTH_MAX);
