@@ -18,7 +18,8 @@ import java.util.Optional;
  * finds it.
  */
 public final class TextReader extends Reader {
-    private static final char BYTE_ORDER_MARK = '\ufeff';
+    public static final char BYTE_ORDER_MARK = '\ufeff';
+
     private static final char NO_TEXT = '\udc00';
     private static final int SAMPLE_MAX = 12;
     private static final Charset WINDOWS = Charset.forName("windows-1252");

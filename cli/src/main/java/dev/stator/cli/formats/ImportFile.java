@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -82,7 +83,7 @@ public final class ImportFile implements AutoCloseable {
             }
             return new ImportFile(new TextLines(text), how, bytesRead, bytes, warnings);
         } catch (EOFException | ZipException | ZstdIOException e) {
-            throw new IOException("it is incomplete or damaged: " + e.getMessage(), e);
+            throw new IOException("it is incomplete or damaged: " + reason(e), e);
         }
     }
 
@@ -157,8 +158,13 @@ public final class ImportFile implements AutoCloseable {
             }
             return line;
         } catch (EOFException | ZipException | ZstdIOException e) {
-            throw new IOException("it is incomplete or damaged after " + place(last) + ": " + e.getMessage(), e);
+            throw new IOException("it is incomplete or damaged after " + place(last) + ": " + reason(e), e);
         }
+    }
+
+    /** The end of a file within the header or the trailer of gzip has no message. */
+    private static String reason(IOException damage) {
+        return Objects.requireNonNullElse(damage.getMessage(), "it ends too early");
     }
 
     /** Names the place of a {@link Line#number} in messages. */

@@ -31,12 +31,12 @@ final class TextLines implements Closeable {
         return Optional.of(line).filter(any -> !any.isEmpty());
     }
 
-    /** Returns the next line that is not blank; empty at the end. */
+    /** Returns the next line that is not blank, without the byte-order mark of a joined file; empty at the end. */
     Optional<String> nextFilled() throws IOException {
-        Optional<String> line = next();
-        while (line.isPresent() && line.get().isBlank()) {
-            line = next();
-        }
+        Optional<String> line;
+        do {
+            line = next().map(read -> read.charAt(0) == TextReader.BYTE_ORDER_MARK ? read.substring(1) : read);
+        } while (line.isPresent() && line.get().isBlank());
         return line;
     }
 

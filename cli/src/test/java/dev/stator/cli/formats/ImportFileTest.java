@@ -46,6 +46,8 @@ class ImportFileTest {
                 "key, value\ncart, milk\n\"tea\", \"black\"\n",
                 "key,value\rcart,milk\rtea,black\r",
                 "cart\tmilk\ntea\tblack\n",
+                "\ufeffcart\tmilk\n\ufeff\n\ufefftea\tblack\n\ufeff",
+                "\ufeff{\"key\":\"cart\",\"value\":\"milk\"}\n\ufeff{\"key\":\"tea\",\"value\":\"black\"}\n",
                 "\r\ncart\tmilk\r\ntea\tblack\r\n\r\n"
             })
     void tablesAndTabLinesMayHaveSeveralFormats(String text) throws IOException {
@@ -134,6 +136,14 @@ class ImportFileTest {
         }
         byte[] zstd = joined(Zstd.compress("a\t1\n".getBytes(UTF_8)), damaged);
         assertThatThrownBy(() -> read(zstd, UTF_8)).hasMessageStartingWith("it is incomplete or damaged: ");
+    }
+
+    @Test
+    void gzipFileThatEndsWithinItsTrailerIsAnErrorWithAReason() throws IOException {
+        byte[] whole = gzip("a\t1\n");
+
+        assertThatThrownBy(() -> read(Arrays.copyOf(whole, whole.length - 4), UTF_8))
+                .hasMessage("it is incomplete or damaged: it ends too early");
     }
 
     /** The unpacker has a buffer of 64 KiB, and looks for the next part at its end in another way. */
