@@ -79,6 +79,8 @@ public final class HttpServer {
      */
     private static final int HEADERS_READ_MAX_BYTES = 4 * Incoming.HEADERS_MAX_BYTES;
 
+    private static final int METHOD_AND_VERSION_MAX_BYTES = 32;
+
     private static final int STREAMS_MAX = 256;
 
     /**
@@ -145,7 +147,7 @@ public final class HttpServer {
     public static HttpServerCodec codec() {
         return new HttpServerCodec(
                 new HttpDecoderConfig()
-                        .setMaxInitialLineLength(Incoming.TARGET_MAX_BYTES)
+                        .setMaxInitialLineLength(Incoming.TARGET_MAX_BYTES + METHOD_AND_VERSION_MAX_BYTES)
                         .setMaxHeaderSize(Incoming.HEADERS_MAX_BYTES),
                 PIPELINED_MAX);
     }

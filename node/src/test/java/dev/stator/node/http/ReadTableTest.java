@@ -416,6 +416,8 @@ class ReadTableTest extends BothVersions {
     void targetsHaveALimit() throws Exception {
         assertProblem(send(servers.request("/v1/keys/" + "k".repeat(9_000))), 414);
         assertProblem(send(servers.request("/v1/store?" + "k".repeat(9_000))), 414);
+        assertProblem(send(servers.request("/" + "k".repeat(8_192))), 414);
+        assertProblem(send(servers.request("/" + "k".repeat(8_191))), 404);
     }
 
     @Test

@@ -66,7 +66,7 @@ public final class Incoming {
         this.announced = head.decoderResult().isFailure() ? 0 : HttpUtil.getContentLength(head, 0L);
         if (head.decoderResult().isFailure()) {
             refuse(malformed(head.decoderResult().cause()));
-        } else if (isHttp2 && head.uri().length() > TARGET_MAX_BYTES) {
+        } else if (head.uri().length() > TARGET_MAX_BYTES) {
             refuse(targetTooLong("the target has more than " + TARGET_MAX_BYTES + " characters"));
         } else if (isHttp2 && headersBytes() > HEADERS_MAX_BYTES) {
             refuse(headersTooLarge("the headers have more than " + HEADERS_MAX_BYTES + " bytes"));
