@@ -335,6 +335,23 @@ class ImportFileTest {
                 .containsExactly("1 a=caf\u00e9\n", "2 b=");
     }
 
+    /** Nodes drop these spaces too. Otherwise a second import would find another type, and write the key again. */
+    @Test
+    void spacesAroundAContentTypeAreDropped() throws IOException {
+        String line = """
+                {"key":"cart","versions":[{"contentType":" text/plain; charset=utf-8\\t","value":""},\
+                {"contentType":" ","value":"/w=="}]}
+                """;
+
+        try (ImportFile file = ImportFile.open(
+                new ByteArrayInputStream(line.getBytes(UTF_8)), format(UTF_8), 0, new Warnings(_ -> {}))) {
+            Line.Entry cart = (Line.Entry) file.next().orElseThrow();
+            assertThat(cart.versions())
+                    .extracting(Version::contentType)
+                    .containsExactly("text/plain; charset=utf-8", Version.BYTES);
+        }
+    }
+
     @Test
     @Tag("ci")
     void aValueOfTheLargestSizeIsRead() throws IOException {
