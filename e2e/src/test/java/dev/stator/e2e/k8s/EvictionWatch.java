@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * code with the operator's decision. An evicted pod and a removed disk are absent at once. A sudden fault counts after
  * the time by which the budget may lag (docs/operate/DRAINS.md). From then on, the budget must exempt no other owner.
  *
+ * <p>Kubernetes evicts a pending pod whatever the budget says. Such a pod is absent already, so its eviction is not
+ * checked, even if its kubelet still starts it.
+ *
  * <p>The checks have their own thread, so that they do not delay the times of later events. It reads the ring and the
  * budget with pauses of a second, and judges an eviction by the last ring that it began to read before.
  */
@@ -82,9 +85,8 @@ final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
     public synchronized void onUpdate(Pod before, Pod pod) {
         String node = SimulatedPods.name(pod);
         Instant now = Instant.now();
-        if (isEvicted(pod)
-                && pod.getStatus().getPodIP() != null
-                && evicted.add(pod.getMetadata().getUid())) {
+        boolean isNewEviction = isEvicted(pod) && evicted.add(pod.getMetadata().getUid());
+        if (isNewEviction && pod.getStatus().getPodIP() != null) {
             List<Absence> absences = absences();
             checks.add(CompletableFuture.runAsync(() -> check(node, now, absences), checker));
             down.put(node, new Absence(node, Cause.EVICTED, now));
@@ -156,8 +158,9 @@ final class EvictionWatch implements ResourceEventHandler<Pod>, AutoCloseable {
         return lagSecondsMax.toString();
     }
 
-    synchronized int evictions() {
-        return evicted.size();
+    /** Returns the number of evictions that are checked. */
+    int evictions() {
+        return checks.size();
     }
 
     /** Waits for the checks of all evictions so far. */
