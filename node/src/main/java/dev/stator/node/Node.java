@@ -12,6 +12,7 @@ import dev.stator.node.http.StoreDescription;
 import dev.stator.node.http.admin.AdminServer;
 import dev.stator.node.http.admin.PrometheusTelemetry;
 import dev.stator.node.http.connection.Listener;
+import dev.stator.node.kernel.DiskThresholds;
 import dev.stator.node.kernel.Kernel;
 import dev.stator.node.kernel.MembershipStart;
 import dev.stator.node.kernel.Shard;
@@ -119,7 +120,10 @@ final class Node {
         disk = new DiskGauge(config.data(), config.limits().diskCapacityBytes());
         reserve = new DiskReserve(directory, reserveBytes());
         reserve.beforeOpening();
-        engine = RocksEngine.open(directory, rocksOptions(), onFatal::accept);
+        engine = RocksEngine.open(directory, rocksOptions(), failure -> {
+            noteIfDiskIsFull();
+            onFatal.accept(failure);
+        });
 
         Clock clock = new SystemClock();
         Endpoint endpoint = new Endpoint(listeners.host(), listeners.httpPort(), listeners.internodePort());
@@ -172,7 +176,8 @@ final class Node {
                         generation,
                         endpoint,
                         engine.bootCounter(firstLoop),
-                        new DiskHistory(engine.groupsAtStart(), engine::syncedGroups, engine.lost())),
+                        new DiskHistory(
+                                engine.groupsAtStart(), engine::syncedGroups, engine.lost(), directory.hadFullDisk())),
                 new ClusterEventLogger(config.name(), internode, onFatal));
         new NodeMetrics(config.settings(), engine, background, shards, kernel, tls, loops, disk, internode.counts())
                 .register(registry);
@@ -238,6 +243,7 @@ final class Node {
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
         watchRebalanceSettings(background);
         watchSymptoms(telemetry);
+        directory.forgetFullDisk(); // before the shards write, which may fail again
         kernel.start(directory.ring());
         engine.disk(disk.last());
         engine.pace(background);
@@ -323,6 +329,18 @@ final class Node {
             reserve.review();
         } catch (IOException e) {
             log.warn("the node cannot create or delete the disk reserve", e);
+        }
+    }
+
+    /** Runs on a thread of the engine, and so with a gauge of its own. */
+    private void noteIfDiskIsFull() {
+        DiskGauge gauge = new DiskGauge(config.data(), config.limits().diskCapacityBytes());
+        try {
+            if (gauge.measure().share() >= DiskThresholds.FULL_SHARE) {
+                directory.noteFullDisk();
+            }
+        } catch (IOException e) {
+            log.warn("the node cannot note for its next start that the disk is full", e);
         }
     }
 

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If only silent fallbacks are left, it counts as caught up after an hour. Their hints are then like those of any
  *       node that is down.
  *   <li>A note on disk says whether any partition is behind. After a restart all partitions then are, with no witness.
+ *       So they are after a process whose disk failed while it was full, since that process could not write the note.
  * </ol>
  */
 public final class FullOwners {
@@ -67,7 +68,7 @@ public final class FullOwners {
     private Clock.Ticks unusualUntil;
     private boolean isNoteAskedFor;
     private boolean isNoted; // the note says that partitions are behind
-    private boolean isAfterRestart; // the note has been read, and no view has come since
+    private boolean isAfterRestart; // all partitions are behind from the next view on
     private boolean isTicking;
     private int checked; // the partition that was checked last
 
@@ -77,6 +78,11 @@ public final class FullOwners {
         this.ports = ports;
         this.searches = new HintSearch.Context(ports.network(), ports.timers(), calls, ownShard, settings.overlap());
         this.unusualUntil = ports.clock().monotonic();
+    }
+
+    /** The last process failed with a full disk. Called before the first view. */
+    public void startAfterFullDisk() {
+        isAfterRestart = settings.isSloppy();
     }
 
     /** A shard without a note takes that of shard 0, since the number of shards may have grown. */
@@ -104,6 +110,7 @@ public final class FullOwners {
         isAnyFull = settings.isSloppy()
                 && next.hasFallbacks()
                 && next.exceptions().values().stream().anyMatch(standing -> standing.disk() == DiskState.FULL);
+        isAfterRestart &= next.hasFallbacks();
         if (!isAnyFull && !wasAnyFull && !isAfterRestart) {
             return;
         }

@@ -9,7 +9,7 @@ import dev.stator.node.message.DiskState;
 public final class DiskThresholds {
     public static final double FILLING_SHARE = 0.85;
     public static final double SCARCE_SHARE = 0.92;
-    private static final double FULL_SHARE = 0.95;
+    public static final double FULL_SHARE = 0.95;
     private static final double RETURN_SHARE = 0.005;
 
     private DiskThresholds() {}

@@ -62,6 +62,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     private final ClusterEvents events;
     private final NodeLinks links;
     private final LostConnections lostConnections;
+    private final boolean wasDiskFull;
     private volatile @Nullable ClusterView view;
     private volatile SweepSeen sweep = SweepSeen.NONE;
 
@@ -83,6 +84,7 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
         this.writeQuorum = config.settings().writeQuorum();
         this.clock = ports.clock();
         this.events = events;
+        this.wasDiskFull = membership.disk().wasFull();
         this.lostConnections = new LostConnections(config.settings(), clock);
         this.links = new NodeLinks(this.shards, partitions, clock, this::isQuarantined);
         this.ringKeeper = new RingKeeper(self, config.settings(), ports, this::ringPublished);
@@ -112,6 +114,9 @@ public final class Kernel implements Gateway, Inbox, RingControl, GenerationCont
     }
 
     public void start(Optional<RingState> persisted) {
+        if (wasDiskFull) {
+            onAll(Shard::startAfterFullDisk);
+        }
         for (ShardOnLoop target : shards) {
             Shard shard = target.shard();
             int index = shard.config().index();

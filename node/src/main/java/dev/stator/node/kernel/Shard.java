@@ -371,6 +371,10 @@ public final class Shard {
         return antiEntropy.passProgress();
     }
 
+    void startAfterFullDisk() {
+        fullOwners.startAfterFullDisk();
+    }
+
     public void viewChanged(ClusterView next) {
         ClusterView before = view;
         view = next;

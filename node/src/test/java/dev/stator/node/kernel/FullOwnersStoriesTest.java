@@ -133,6 +133,23 @@ class FullOwnersStoriesTest {
     }
 
     @Test
+    void ownerThatCouldNotNoteItsFullDiskReadsTheHintsAfterARestart() {
+        Story single = Story.of(1, 1, 1, "A", "B", "C");
+        single.disk(DiskState.FULL, "A");
+        single.node("B").written(put("first"));
+        single.hold(Request.Write.class);
+        single.disk(DiskState.OK, "A");
+        single.node("A").disk.dropNote("handoff.behind.0");
+
+        single.node("A").restartAfterFullDisk();
+
+        assertThat(single.node("A").stored().isAbsent()).isTrue();
+        assertThat(single.node("A").values()).containsExactly("first");
+        single.node("A").written(put("second"));
+        assertThat(single.node("B").values()).containsExactly("second");
+    }
+
+    @Test
     void fallbacksAreNoLongerAskedOnceTheHintsAreDelivered() {
         story.disk(DiskState.FULL, "A", "B", "C");
         story.node("A").written(put("v"));

@@ -385,6 +385,14 @@ public final class Story {
             ring.ifPresent(this::see);
         }
 
+        /** Starts a new generation after one whose writes failed on a full disk. */
+        void restartAfterFullDisk() {
+            Optional<RingState> saved = ring;
+            restartWithoutRing();
+            shard.startAfterFullDisk();
+            saved.ifPresent(this::see);
+        }
+
         /** Starts a new generation without a ring, as in quarantine. */
         void restartWithoutRing() {
             ring = Optional.empty();

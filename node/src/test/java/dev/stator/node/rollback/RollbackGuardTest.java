@@ -42,7 +42,7 @@ class RollbackGuardTest {
                 calls.add("begins anew");
             }
         };
-        DiskHistory disk = new DiskHistory(100, () -> 100L, lost);
+        DiskHistory disk = new DiskHistory(100, () -> 100L, lost, false);
         return new RollbackGuard(story.node("a").ports(), disk, events, () -> calls.add("cleared"));
     }
 

@@ -4,6 +4,7 @@ import static dev.stator.node.sim.Scheduler.MICROS;
 import static dev.stator.node.sim.Scheduler.MILLIS;
 import static dev.stator.node.sim.Scheduler.SECONDS;
 
+import dev.stator.node.kernel.DiskThresholds;
 import dev.stator.node.kernel.DiskUse;
 import dev.stator.node.port.Change;
 import dev.stator.node.port.MemoryTables;
@@ -80,6 +81,7 @@ final class SimDisk {
     private DiskTrouble trouble = new DiskTrouble();
     private double usedShare;
     private long roomSince;
+    private boolean hasFailedFull;
     private final Map<Key, List<Long>> flippedAt = new HashMap<>();
 
     /** @param syncNanos the usual time of an fsync */
@@ -171,6 +173,13 @@ final class SimDisk {
         this.onFatal = onFatal;
         broken = null;
         return Optional.ofNullable(durable.ring);
+    }
+
+    /** Returns whether the last process failed while the disk was full, and forgets it. */
+    boolean takeFullMark() {
+        boolean wasFull = hasFailedFull;
+        hasFailedFull = false;
+        return wasFull;
     }
 
     /** Keeps a snapshot of the synced data. */
@@ -458,6 +467,7 @@ final class SimDisk {
 
     private void broken(String reason) {
         broken = reason;
+        hasFailedFull = usedShare >= DiskThresholds.FULL_SHARE;
         trouble.nextApplyFails = false;
         trouble.nextSyncFails = false;
         onFatal.run();

@@ -214,7 +214,8 @@ final class SimNode {
         Generation begun = new Generation(disk.countBoot(), born.fork("life").bits());
         SimLoop home = loops.get(0);
         BootCounter counter = (count, durable) -> disk.raiseBoots(count, () -> home.execute(durable));
-        DiskHistory past = new DiskHistory(disk.syncedGroups(), disk::syncedGroups, Optional.empty());
+        DiskHistory past =
+                new DiskHistory(disk.syncedGroups(), disk::syncedGroups, Optional.empty(), disk.takeFullMark());
         Kernel process = new Kernel(
                 seats,
                 first,

@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
  * accept-rollback exists from the moment an administrator accepts lost writes until the next start (PROTOCOL rule 20)
  * damaged         the damage that a running node has found in the database ({@code database.DiskDamage})
  * damaged-blobs   a collection has met a damaged blob, and the next one waits for its repair ({@code space.BlobCheck})
+ * full            exists from a failure with a full disk until the next start has succeeded (PROTOCOL rule 36)
  * db/             RocksDB
  * stand-in/       an empty database, which the node opens while db/ is damaged
  * native/         RocksDB's native library
@@ -73,6 +74,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String ACCEPT_ROLLBACK = "accept-rollback";
     private static final String DAMAGED = "damaged";
     private static final String DAMAGED_BLOBS = "damaged-blobs";
+    private static final String FULL = "full";
     private static final String STAND_IN = "stand-in";
 
     private final Path path;
@@ -425,6 +427,19 @@ public final class DataDirectory implements AutoCloseable {
 
     public void forgetDamagedBlobs() throws IOException {
         Files.deleteIfExists(path.resolve(DAMAGED_BLOBS));
+    }
+
+    /** The file is empty, so it needs no block of the disk. Any thread. */
+    public void noteFullDisk() throws IOException {
+        Files.write(path.resolve(FULL), new byte[0]);
+    }
+
+    public boolean hadFullDisk() {
+        return Files.exists(path.resolve(FULL));
+    }
+
+    public void forgetFullDisk() throws IOException {
+        Files.deleteIfExists(path.resolve(FULL));
     }
 
     /** Creates a directory for an empty database. It shares the lock of this one, and is not closed. */
