@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.stator.operator.api.Manifest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +50,18 @@ class IgnoredInputTest {
         Called.withInput("key,value\n", store.called("import", "-")).warns("the file is empty");
 
         assertThat(keys.values()).containsOnlyKeys("a", "\u00e4", "b", "c");
+    }
+
+    @Test
+    void secondHeaderOfJoinedTablesIsNamed() {
+        for (String header : List.of("key,value", "Key,VALUE", "\ufeffkey,value", "\ufeff\"key\",\"value\"")) {
+            Called.withInput("key,value\na,1\n" + header + "\nb,2\n", store.called("import", "-"))
+                    .warns("a row repeats the header");
+        }
+
+        assertThat(Called.withInput("key,value\nkey,1\n", store.called("import", "-"))
+                        .err())
+                .doesNotContain("warning");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The header of a table: the row that names the columns {@code key} and {@code value}. Letter case and spaces do not
@@ -21,6 +22,8 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
     static final TableHeader NONE = new TableHeader(0, '\t', 2, 0, 1, false);
 
     private static final char[] SEPARATORS = {',', ';', '\t'};
+    private static final Pattern NAME_OF_KEYS = Pattern.compile("(?i)\\ufeff?[ \"]*key[ \"]*");
+    private static final Pattern NAME_OF_VALUES = Pattern.compile("(?i)\\ufeff?[ \"]*value[ \"]*");
 
     /** How many lines may stand above a header, such as a title. */
     static final int LINES_ABOVE_MAX = 20;
@@ -35,6 +38,12 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
      */
     boolean has(int column) {
         return column <= Math.min(key, value) || column == Math.max(key, value);
+    }
+
+    /** Returns whether a row has the names of the columns. The first cell of a joined file may begin with a BOM. */
+    boolean isRepeatedBy(List<String> cells) {
+        return NAME_OF_KEYS.matcher(cells.get(key)).matches()
+                && NAME_OF_VALUES.matcher(cells.get(value)).matches();
     }
 
     /** Finds the header in the first lines of a file. */

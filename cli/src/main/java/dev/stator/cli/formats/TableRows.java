@@ -153,6 +153,9 @@ final class TableRows implements Lines {
             throw new IllegalArgumentException(
                     "it has no " + (header.isNamed() ? missing : "tab between key and value"));
         }
+        if (header.isNamed() && header.isRepeatedBy(cells)) {
+            warnings.add("a row repeats the header, as in joined files, and is taken as a key and a value");
+        }
         Key key = Key.of(meaning(cells.get(header.key()), row));
         byte[] value = Utf8.bytes("the value", meaning(cells.get(header.value()), row));
         return new Line.Entry(number, key, List.of(new Version(value, "", modified, Optional.empty())));
