@@ -320,7 +320,7 @@ final class StoreUnderLoad implements AutoCloseable {
                             .until(() -> cluster.isReady(0) && cluster.disk(0).equals("ok"));
                     return !node.isAlive();
                 }));
-        assertThat(cluster.logOf(node)).contains("No space left on device");
+        assertThat(cluster.logOf(node)).contains("No space left on device", "the last process failed with a full disk");
     }
 
     private void awaitStartWithoutSpace(Cluster.Node ended) {

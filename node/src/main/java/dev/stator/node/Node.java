@@ -243,7 +243,10 @@ final class Node {
         checkEvery(LINKS_CHECK_SECONDS, "links", links::check);
         watchRebalanceSettings(background);
         watchSymptoms(telemetry);
-        directory.forgetFullDisk(); // before the shards write, which may fail again
+        if (directory.hadFullDisk()) {
+            log.info("the last process failed with a full disk: requests also read hints until these are delivered");
+            directory.forgetFullDisk(); // before the shards write, which may fail again
+        }
         kernel.start(directory.ring());
         engine.disk(disk.last());
         engine.pace(background);
