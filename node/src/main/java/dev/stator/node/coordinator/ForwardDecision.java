@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
  *       attempt, or unknown.
  *   <li>If all targets have refused, and one of them for a full disk, all further fallbacks become targets.
  *   <li>If all nodes in reach have refused, and some of them for a full disk, a wrong clock or a late arrival, these
- *       are asked once more, one after the other, and the first that can take the write does so.
+ *       are asked once more, one after the other, and the first that can take the write does so. If the
+ *       silent nodes have refused too by then, this is no second attempt.
  *   <li>The nodes that seem to be out of reach are asked at the end.
  *   <li>Clients do not retry a write that is refused for full disks. So this reason counts only if no node has given
- *       another one that may pass, such as overload or a lack of time.
+ *       another one that may pass, such as overload or a lack of time. Overload is also the reason if no node
+ *       has taken the write, and one of them was busy.
  * </ol>
  *
  * Pure.
@@ -54,6 +56,7 @@ final class ForwardDecision {
     private final Deque<Target> reluctant = new ArrayDeque<>(0);
     private final Set<Target> asked = new HashSet<>(2); // without an answer yet
     private final Set<Target> silent = new HashSet<>(0); // those of them that no longer delay others
+    private final Set<Target> askedAgain = new HashSet<>(0); // the reluctant ones that have had their last turn
     private @Nullable Supplier<List<Target>> further;
     private boolean isAnyFull;
     private boolean isAnyBusy;
@@ -61,7 +64,6 @@ final class ForwardDecision {
     private @Nullable WriteOutcome refusal;
     private boolean maybeApplied;
     private boolean secondSent;
-    private boolean isLastTurn;
 
     /**
      * @param further the fallbacks behind the targets; a large cluster has many, so they are seldom looked up
@@ -139,6 +141,7 @@ final class ForwardDecision {
         isAnyBusy |= reason == Reply.Reason.BUSY;
         boolean isReluctant =
                 reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.CLOCK || reason == Reply.Reason.LATE;
+        boolean isLastTurn = askedAgain.contains(target);
         if (isReluctant && !isLastTurn) {
             reluctant.add(target);
         }
@@ -150,11 +153,13 @@ final class ForwardDecision {
     }
 
     private void recordRejection(WriteOutcome.Rejected latest) {
-        boolean wouldRoomHelp =
-                rejection.why() == WriteOutcome.Why.NO_COORDINATOR || rejection.why() == WriteOutcome.Why.DISK_FULL;
-        if (latest.why() != WriteOutcome.Why.DISK_FULL || wouldRoomHelp) {
+        if (latest.why() != WriteOutcome.Why.DISK_FULL || hasNoNodeTried()) {
             rejection = latest;
         }
+    }
+
+    private boolean hasNoNodeTried() {
+        return rejection.why() == WriteOutcome.Why.NO_COORDINATOR || rejection.why() == WriteOutcome.Why.DISK_FULL;
     }
 
     private Step next() {
@@ -170,8 +175,9 @@ final class ForwardDecision {
     }
 
     private Step send(Target target, boolean isLast) {
+        boolean isOnlyAttempt = isLast && asked.isEmpty(); // the last turn follows no unknown outcome
         asked.add(target);
-        return new Step.Send(target, secondSent, isLast);
+        return new Step.Send(target, secondSent && !isOnlyAttempt, isLast);
     }
 
     /** Are all nodes without an answer silent ones, or is there none? */
@@ -185,14 +191,14 @@ final class ForwardDecision {
         }
         Target last = refusal == null ? reluctant.poll() : null;
         if (last != null) {
-            isLastTurn = true;
+            askedAgain.add(last);
             return send(last, true);
         }
         return asked.isEmpty() ? new Step.End(refusal != null ? refusal : finalRejection()) : new Step.Wait();
     }
 
     private WriteOutcome.Rejected finalRejection() {
-        return isAnyBusy && rejection.why() == WriteOutcome.Why.DISK_FULL
+        return isAnyBusy && hasNoNodeTried()
                 ? new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, required)
                 : rejection;
     }

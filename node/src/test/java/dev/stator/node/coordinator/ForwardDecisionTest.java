@@ -69,7 +69,7 @@ class ForwardDecisionTest {
 
     @Test
     void nextNodeGetsItAfterOneThatDidNothing() {
-        assertThat(steps("a", Reply.Reason.BUSY, "b", Reply.Reason.BUSY, "c", Reply.Reason.BUSY))
+        assertThat(steps("a", Reply.Reason.NOT_READY, "b", Reply.Reason.NOT_READY, "c", Reply.Reason.NOT_READY))
                 .containsExactly("a", "b", "c", NOBODY.toString());
         assertThat(steps("a", TOO_FEW, "b", TOO_FEW, "c", TOO_FEW)).containsExactly("a", "b", "c", TOO_FEW.toString());
     }
@@ -108,7 +108,7 @@ class ForwardDecisionTest {
 
         assertThat(steps("a", late, "b", Reply.Reason.BUSY, "a", DONE))
                 .containsExactly("a", "b", "a last", DONE.toString());
-        assertThat(steps("a", late, "b", full, "a", late, "b", full, "c", full))
+        assertThat(steps("a", late, "b", full, "a", late, "b", full, "c", full, "c", full))
                 .endsWith(new WriteOutcome.Rejected(WriteOutcome.Why.LATE, 0, 2).toString());
     }
 
@@ -119,6 +119,7 @@ class ForwardDecisionTest {
                         "b", Reply.Reason.DISK_FULL,
                         "a", Reply.Reason.DISK_FULL,
                         "b", Reply.Reason.DISK_FULL,
+                        "c", Reply.Reason.DISK_FULL,
                         "c", Reply.Reason.DISK_FULL))
                 .endsWith(NO_ROOM.toString());
     }
@@ -128,10 +129,10 @@ class ForwardDecisionTest {
         Reply.Reason full = Reply.Reason.DISK_FULL;
         String overloaded = new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2).toString();
 
-        assertThat(steps("a", full, "b", Reply.Reason.BUSY, "a", full, "c", full))
+        assertThat(steps("a", full, "b", Reply.Reason.BUSY, "a", full, "c", full, "c", full))
                 .endsWith(overloaded);
         assertThat(steps("a", Reply.Reason.BUSY, "b", NO_ROOM, "c", NO_ROOM)).endsWith(overloaded);
-        assertThat(steps("a", full, "b", Reply.Reason.NOT_READY, "a", full, "c", full))
+        assertThat(steps("a", full, "b", Reply.Reason.NOT_READY, "a", full, "c", full, "c", full))
                 .endsWith(NO_ROOM.toString());
     }
 
@@ -142,7 +143,7 @@ class ForwardDecisionTest {
                 List.of(WriteOutcome.Why.TOO_FEW_STORES, WriteOutcome.Why.CONDITION_UNCHECKED, WriteOutcome.Why.LATE)) {
             WriteOutcome passing = new WriteOutcome.Rejected(why, 1, 2);
 
-            assertThat(steps("a", full, "b", full, "a", passing, "b", full, "c", full))
+            assertThat(steps("a", full, "b", full, "a", passing, "b", full, "c", full, "c", full))
                     .endsWith(passing.toString());
             assertThat(steps("a", passing, "b", NO_ROOM, "c", NO_ROOM)).endsWith(passing.toString());
         }
@@ -151,6 +152,25 @@ class ForwardDecisionTest {
     @Test
     void silentNodeThatRefusesLaterIsWaitedForWhenAskedAgain() {
         assertThat(steps("silence", "a", Reply.Reason.DISK_FULL, "b", Reply.Reason.BUSY, "c", Reply.Reason.BUSY))
-                .containsExactly("a", "b second", "wait", "a second last", "wait");
+                .containsExactly("a", "b second", "wait", "a last", "wait");
+    }
+
+    @Test
+    void lastTurnIsASecondAttemptWhileANodeIsSilent() {
+        assertThat(steps("silence", "b", Reply.Reason.DISK_FULL)).containsExactly("a", "b second", "b second last");
+    }
+
+    @Test
+    void nodeThatRefusesAfterTheLastTurnOfAnotherGetsItsOwn() {
+        Reply.Reason full = Reply.Reason.DISK_FULL;
+
+        assertThat(steps("silence", "b", full, "b", full, "c", NO_ROOM, "a", full, "a", DONE))
+                .endsWith("a last", DONE.toString());
+    }
+
+    @Test
+    void busyNodesAreNotReportedAsUnreachable() {
+        assertThat(steps("a", Reply.Reason.BUSY, "b", Reply.Reason.NOT_READY, "c", Reply.Reason.NOT_READY))
+                .endsWith(new WriteOutcome.Rejected(WriteOutcome.Why.OVERLOADED, 0, 2).toString());
     }
 }
