@@ -100,7 +100,7 @@ final class WriteMutants {
                             "        } else if (!maybeApplied) {\n            refusal = outcome;",
                             "        } else {\n            return new Step.End(outcome);"),
             breaking("rule 8: after start-by the key is not taken", "start-by ignored")
-                    .foundBy(584)
+                    .foundBy(610)
                     .in(
                             "coordinator/WriteDecider",
                             "} else if (!scope.attempt().startBy().isAfter(now) && !next.mayBeApplied()) {",
