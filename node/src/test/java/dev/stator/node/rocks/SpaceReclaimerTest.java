@@ -66,9 +66,11 @@ class SpaceReclaimerTest extends OpenEngine {
     }
 
     @Test
-    void deletesAreRememberedOverARestart() throws IOException {
+    void deletesAreRememberedOverARestart() throws IOException, InterruptedException {
+        stopBackgroundTurns();
         deleteAll();
         reopen();
+        stopBackgroundTurns();
 
         engine.disk(TestRecords.disk(FILLING));
 
@@ -182,6 +184,11 @@ class SpaceReclaimerTest extends OpenEngine {
         }
         TestRecords.collectBlobs(engine);
         return compactions;
+    }
+
+    /** A turn would save the counts half way, and the last MiB of changes is not saved. */
+    private void stopBackgroundTurns() throws InterruptedException {
+        engine.space().close();
     }
 
     private void deleteAll() {
