@@ -291,15 +291,15 @@ final class StoreUnderLoad implements AutoCloseable {
     /**
      * Lets another file take all space on the first node's disk, until the node has ended and tried to start again. The
      * kernel itself returns ENOSPC. A node that notices the full disk before a write meets it does not end; then the
-     * space is freed and taken again.
+     * space is freed and taken again. So it is if the write fails only after the disk has space again.
      */
     void takeAllSpace(SmallDisk disk, LargePuts large, Tally tally) throws Exception {
         disk.assumePossible();
         assertThat(cluster.statusOf(0).at("/disk/totalBytes").asLong()).isEqualTo(SmallDisk.BYTES);
-        Cluster.Node node = cluster.node(0);
         during(
                 tally,
                 () -> Eventually.await("a write that meets the full disk").until(() -> {
+                    Cluster.Node node = cluster.node(0);
                     large.putAll();
                     SmallDisk.Hog hog = disk.hog(cluster);
                     try {
@@ -318,9 +318,9 @@ final class StoreUnderLoad implements AutoCloseable {
                     }
                     Eventually.await("a node that serves from a disk with free space")
                             .until(() -> cluster.isReady(0) && cluster.disk(0).equals("ok"));
-                    return !node.isAlive();
+                    return cluster.logOf(node).contains("the last process failed with a full disk");
                 }));
-        assertThat(cluster.logOf(node)).contains("No space left on device", "the last process failed with a full disk");
+        assertThat(cluster.logOf(cluster.node(0))).contains("No space left on device");
     }
 
     private void awaitStartWithoutSpace(Cluster.Node ended) {
