@@ -9,6 +9,7 @@ import dev.stator.operator.fake.FakeOperator;
 import dev.stator.operator.fake.Webhook;
 import dev.stator.operator.reconcile.EvictionChecker.HintedWrite;
 import dev.stator.ring.DiskId;
+import dev.stator.ring.Member;
 import dev.stator.ring.Placement;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Plays seeded drains, faults and changes against a store, while {@link EvictionChecker} watches. In half of the
@@ -421,11 +423,20 @@ final class DrainStory {
                         placement.owners().stream().filter(absent::contains).count() > 1);
     }
 
-    /** Returns whether a pod waits for its host that has had no chance to deliver its hints. */
+    /**
+     * Returns whether a pod waits for its host that has had no chance to deliver its hints. While the operator replaces
+     * the StatefulSet, such a pod may not exist yet.
+     */
     private boolean hasPendingHints() {
-        return cluster.all(Pod.class).stream()
-                .anyMatch(pod -> pod.getSpec().getNodeName() == null
-                        && hintHolders.contains(pod.getMetadata().getName()));
+        Stream<String> pending = cluster.all(Pod.class).stream()
+                .filter(pod -> pod.getSpec().getNodeName() == null)
+                .map(pod -> pod.getMetadata().getName());
+        List<String> pods = cluster.pods();
+        Stream<String> missing = checker.ring().members().values().stream()
+                .filter(member -> member.zone().endsWith("/" + draining.getFirst()))
+                .map(Member::name)
+                .filter(node -> !pods.contains(node));
+        return Stream.concat(pending, missing).anyMatch(hintHolders::contains);
     }
 
     private boolean isCrowded(String host) {

@@ -151,6 +151,29 @@ class DrainsTest {
     }
 
     @Test
+    void pendingPodWithNeededHintsHoldsUpTheDrainOfItsHostUntilThatIsUncordoned() {
+        start(SIX);
+        DiskId holder = cluster.nodes().diskOf("cart-std-3").orElseThrow();
+        cluster.nodes().holdsNeededHints(holder, true);
+        cluster.rest();
+
+        cluster.hosts().cordon("a1", true);
+        cluster.api()
+                .pods()
+                .inNamespace(FakeCluster.NAMESPACE)
+                .withName("cart-std-3")
+                .delete();
+        cluster.nodes().holdsNeededHints(holder, false); // which it cannot report
+        cluster.rest();
+        assertThat(cluster.hosts().podsOn("a1")).containsExactly("cart-std-0");
+        assertThat(cluster.evict("cart-std-0")).isFalse();
+
+        cluster.hosts().cordon("a1", false);
+        cluster.rest();
+        assertThat(cluster.evict("cart-std-0")).isTrue();
+    }
+
+    @Test
     void unreadyPodMayGoUnlessItMayHoldALastCopy() {
         start(CART);
 
