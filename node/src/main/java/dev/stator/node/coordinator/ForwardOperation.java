@@ -248,6 +248,8 @@ final class ForwardOperation {
             stop();
             if (haveRingsDiffered && isWithoutCoordinator(outcome) && remaining() > AGAIN_MILLIS) {
                 context.timers.after(AGAIN_MILLIS, () -> begin(context, write, client, deadline, then));
+            } else if (outcome instanceof WriteOutcome.Rejected full && full.why() == WriteOutcome.Why.DISK_FULL) {
+                then.accept(context.holders.afterFullDisks(context.route(write.key()), write.key(), full));
             } else {
                 then.accept(outcome);
             }

@@ -62,9 +62,29 @@ record WriteHolders(CoordinatorSettings settings) {
         if (usable >= required) {
             return null;
         }
-        boolean isForDisks = usable(route, write.key(), view::isUsableForDeletes) >= required;
+        boolean isForDisks =
+                usable(route, write.key(), view::isUsableForDeletes) >= required && !haveSpace(route, write.key());
         return new WriteOutcome.Rejected(
                 isForDisks ? WriteOutcome.Why.DISK_FULL : WriteOutcome.Why.TOO_FEW_STORES, usable, required);
+    }
+
+    /**
+     * The outcome of a put that all nodes asked have refused for their full disks. Clients do not retry that, so it
+     * does not count if W nodes have space, and some of them could not be asked.
+     */
+    WriteOutcome.Rejected afterFullDisks(Route route, Key key, WriteOutcome.Rejected refusal) {
+        ClusterView view = route.view();
+        int required = settings.writeQuorum();
+        int inReach = usable(route, key, diskId -> view.isReachable(diskId) && view.isUsable(diskId));
+        return inReach < required && haveSpace(route, key)
+                ? new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, inReach, required)
+                : refusal;
+    }
+
+    /** Do W nodes that may hold a copy have free disk space, whether they are in reach or not? */
+    private boolean haveSpace(Route route, Key key) {
+        ClusterView view = route.view().withAllInReach();
+        return usable(new Route(view, route.placement()), key, view::isUsable) >= settings.writeQuorum();
     }
 
     /** How many nodes must hold a write: W, or fewer while removed owners are replaced. */

@@ -172,6 +172,14 @@ public record ClusterView(DiskId self, RingState ring, Map<DiskId, Standing> exc
         return new ClusterView(self, ring, next, isClockOff);
     }
 
+    /** Returns the view in which all nodes are alive and connected, and their disks are as full as in this one. */
+    public ClusterView withAllInReach() {
+        Map<DiskId, Standing> next = new HashMap<>();
+        exceptions.forEach((diskId, standing) ->
+                next.put(diskId, new Standing(Liveness.ALIVE, true, standing.isSlow(), standing.disk())));
+        return new ClusterView(self, ring, next, isClockOff);
+    }
+
     /**
      * Puts near nodes before far ones, such as those in other zones and regions. Nodes at about the same distance keep
      * their order, which spreads the load over them. Pure.

@@ -13,6 +13,8 @@ import dev.stator.node.port.Telemetry;
 import dev.stator.ring.Placement.Phase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What nodes take while their disks fill up (PROTOCOL §5, rule 8; FAILURES 92 and 96). */
 class DiskStoriesTest {
@@ -178,6 +180,47 @@ class DiskStoriesTest {
 
         assertThat(((WriteOutcome.Rejected) three.node("A").write(put("v"))).why())
                 .isEqualTo(Why.TOO_FEW_STORES);
+    }
+
+    @Test
+    void putIsWorthARetryIfAFallbackWithRoomIsOutOfReach() { // FAILURES 177
+        story.disk(DiskState.FULL, "A", "B", "C", "D");
+        List.of("A", "B", "C", "D", "E").forEach(name -> story.node(name).isDisconnectedFrom("F"));
+        story.node("F").isDisconnectedFrom("E");
+
+        for (String name : List.of("A", "D", "E", "F")) {
+            assertThat(rejected(name)).as(name).isEqualTo(Why.TOO_FEW_STORES);
+        }
+    }
+
+    @Test
+    void putIsWorthARetryIfOnlyTheFallbacksWithRoomCannotReachEachOther() {
+        story.disk(DiskState.FULL, "A", "B", "C", "D");
+        story.node("E").isDisconnectedFrom("F");
+        story.node("F").isDisconnectedFrom("E");
+
+        assertThat(rejected("A")).isEqualTo(Why.TOO_FEW_STORES);
+    }
+
+    @ParameterizedTest
+    @EnumSource(StoreSettings.QuorumMode.class)
+    void putIsWorthARetryIfAnOwnerWithRoomIsDown(StoreSettings.QuorumMode mode) {
+        Story three = Story.of(mode, 3, 2, 2, "A", "B", "C");
+        three.disk(DiskState.FULL, "A");
+        three.node("A").cannotReach("C");
+        three.node("B").cannotReach("C");
+
+        assertThat(three.node("A").write(put("v"))).isEqualTo(new WriteOutcome.Rejected(Why.TOO_FEW_STORES, 1, 2));
+        assertThat(three.node("B").write(put("v"))).isEqualTo(new WriteOutcome.Rejected(Why.TOO_FEW_STORES, 1, 2));
+    }
+
+    @Test
+    void putIsWorthARetryIfAFullOwnerHasLostItsConnectionsToThoseWithRoom() {
+        Story three = Story.of(3, 2, 2, "A", "B", "C");
+        three.disk(DiskState.FULL, "A");
+        three.node("A").isDisconnectedFrom("B", "C");
+
+        assertThat(three.node("A").write(put("v"))).isEqualTo(new WriteOutcome.Rejected(Why.TOO_FEW_STORES, 0, 2));
     }
 
     @Test

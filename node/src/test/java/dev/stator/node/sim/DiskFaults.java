@@ -84,7 +84,7 @@ final class DiskFaults {
 
     /** One of the first two disks becomes full, or gets space again. So each key keeps an owner with space. */
     static void fillOrFree(SimCluster cluster, Chance chance) {
-        cluster.nodes().get(chance.below(2)).fillDisk(chance.happens(0.5) ? 0.96 : 0.3);
+        cluster.nodes().get(chance.below(2) % cluster.nodes().size()).fillDisk(chance.happens(0.5) ? 0.96 : 0.3);
     }
 
     /** One disk or all disks fill up, and later have free space again (FAILURES 92, 96). */

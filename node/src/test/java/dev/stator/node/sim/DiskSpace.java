@@ -7,11 +7,13 @@ import dev.stator.node.message.WriteOutcome;
 import dev.stator.node.message.WriteOutcome.Why;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks writes while disks are full (PROTOCOL §5, FAILURES 92, 96). A sloppy store with no other faults accepts each
  * write while W nodes have room. Only a write whose timeout is shorter than a round trip may be refused because too few
- * have answered in time (API, "too-few-stores"). No node refuses a delete for a full disk.
+ * have answered in time (API, "too-few-stores"). While W nodes have room, a partition makes no node refuse a write for
+ * full disks (FAILURES 177). No node refuses a delete for a full disk.
  */
 final class DiskSpace implements Checker {
     /** After this time all nodes know that a disk has room again: gossip takes a few periods. */
@@ -44,12 +46,22 @@ final class DiskSpace implements Checker {
         }
         boolean hasRoomForHints =
                 cluster.swarm().hintBytesMax > HINT_BYTES_TINY; // otherwise fallbacks may refuse hints
-        if (!cluster.swarm().onlyFillsDisks() || !cluster.swarm().isSloppy() || !hasRoomForHints) {
+        if (!cluster.swarm().isSloppy() || !hasRoomForHints) {
             return;
         }
-        long withRoom = cluster.nodes().stream()
-                .filter(node -> node.isUp() && node.disk().hasRoomSince(operation.begun() - KNOWN_NANOS))
-                .count();
+        if (cluster.swarm().onlyFillsDisks()) {
+            checkAccepted(operation, why);
+        } else if (cluster.swarm().onlyFillsDisksAndPartitions() && why == Why.DISK_FULL) {
+            long withRoom = withRoomSince(0); // a partition hides for any time that a disk has room again
+            if (withRoom >= cluster.swarm().settings.writeQuorum()) {
+                history.violated(
+                        "nodes out of reach do not count as full", operation + ", " + withRoom + " nodes have room");
+            }
+        }
+    }
+
+    private void checkAccepted(Operation operation, @Nullable Why why) {
+        long withRoom = withRoomSince(operation.begun() - KNOWN_NANOS);
         if (withRoom >= cluster.swarm().settings.writeQuorum()) {
             history.count("checked a write while disks were full");
             boolean hasLackedTime =
@@ -60,5 +72,11 @@ final class DiskSpace implements Checker {
                         operation + ", " + withRoom + " nodes have room");
             }
         }
+    }
+
+    private long withRoomSince(long moment) {
+        return cluster.nodes().stream()
+                .filter(node -> node.isUp() && node.disk().hasRoomSince(moment))
+                .count();
     }
 }

@@ -272,6 +272,12 @@ final class Swarm {
             faults.put(Faults.FULL_DISKS, disks.logarithmic(4 * SECONDS, 10 * SECONDS));
             return faults;
         }
+        Chance apart = chance.fork("full disks and partitions");
+        if (!isGentle && apart.happens(0.03)) {
+            faults.put(Faults.FREED_DISKS, apart.logarithmic(SECONDS, 4 * SECONDS));
+            faults.put(Faults.PARTITIONS, apart.logarithmic(2 * SECONDS, 6 * SECONDS));
+            return faults;
+        }
         for (Fault fault : isGentle ? Faults.GENTLE : Faults.USUAL) {
             draw(faults, fault, 0.5, chance);
         }
@@ -303,6 +309,10 @@ final class Swarm {
     /** Returns whether full disks are the only fault. */
     boolean onlyFillsDisks() {
         return faults.keySet().equals(Set.of(Faults.FULL_DISKS));
+    }
+
+    boolean onlyFillsDisksAndPartitions() {
+        return faults.keySet().equals(Set.of(Faults.FREED_DISKS, Faults.PARTITIONS));
     }
 
     /** Returns whether each read reaches a store that has the last acknowledged write. */

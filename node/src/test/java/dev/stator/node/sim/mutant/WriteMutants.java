@@ -133,6 +133,10 @@ final class WriteMutants {
                     .foundBy(699)
                     .among("QUIET_KEYS")
                     .in("coordinator/ForwardOperation", "if (decision.hasBeenSilent() &&", "if (write == null &&"),
+            breaking("FAILURES 177: nodes out of reach do not count as full", "space out of reach counts as none")
+                    .foundBy(212)
+                    .among("freed-disks, partitions")
+                    .in("coordinator/WriteHolders", "route.view().withAllInReach()", "route.view()"),
             breaking("rule 48: a write waits for owners that may be ahead", "returned owners ask only each other")
                     .foundBy(55)
                     .among("QUIET_KEYS")
