@@ -167,6 +167,8 @@ class DrainsTest {
         cluster.rest();
         assertThat(cluster.hosts().podsOn("a1")).containsExactly("cart-std-0");
         assertThat(cluster.evict("cart-std-0")).isFalse();
+        assertThat(cluster.message("EvictionAllowed"))
+                .containsSubsequence("cart-std-3 is not ready", "and may hold hints that too few owners have");
 
         cluster.hosts().cordon("a1", false);
         cluster.rest();

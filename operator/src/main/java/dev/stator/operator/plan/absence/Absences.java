@@ -159,7 +159,8 @@ public final class Absences {
 
     private String describe(String node) {
         return impairment(node).describe(node)
-                + trouble(node).map(why -> " (" + why + ")").orElse("");
+                + trouble(node).map(why -> " (" + why + ")").orElse("")
+                + (hintHolders.contains(node) ? " and may hold hints that too few owners have" : "");
     }
 
     /** Returns why Kubernetes does not run the node, or why the operator gets no answer from it. */
