@@ -54,7 +54,8 @@ class IgnoredInputTest {
 
     @Test
     void secondHeaderOfJoinedTablesIsNamed() {
-        for (String header : List.of("key,value", "Key,VALUE", "\ufeffkey,value", "\ufeff\"key\",\"value\"")) {
+        for (String header :
+                List.of("key,value", "Key,VALUE", "key\u00a0,value", "\ufeffkey,value", "\ufeff\"key\",\"value\"")) {
             Called.withInput("key,value\na,1\n" + header + "\nb,2\n", store.called("import", "-"))
                     .warns("a row repeats the header");
         }

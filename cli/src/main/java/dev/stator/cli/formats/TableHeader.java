@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The header of a table: the row that names the columns {@code key} and {@code value}. Letter case and spaces do not
@@ -22,8 +21,6 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
     static final TableHeader NONE = new TableHeader(0, '\t', 2, 0, 1, false);
 
     private static final char[] SEPARATORS = {',', ';', '\t'};
-    private static final Pattern NAME_OF_KEYS = Pattern.compile("(?i)\\ufeff?[ \"]*key[ \"]*");
-    private static final Pattern NAME_OF_VALUES = Pattern.compile("(?i)\\ufeff?[ \"]*value[ \"]*");
 
     /** How many lines may stand above a header, such as a title. */
     static final int LINES_ABOVE_MAX = 20;
@@ -40,10 +37,9 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
         return column <= Math.min(key, value) || column == Math.max(key, value);
     }
 
-    /** Returns whether a row has the names of the columns. The first cell of a joined file may begin with a BOM. */
+    /** Returns whether a row has the names of the columns. */
     boolean isRepeatedBy(List<String> cells) {
-        return NAME_OF_KEYS.matcher(cells.get(key)).matches()
-                && NAME_OF_VALUES.matcher(cells.get(value)).matches();
+        return name(cells.get(key)).equals("key") && name(cells.get(value)).equals("value");
     }
 
     /** Finds the header in the first lines of a file. */
@@ -92,10 +88,15 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
     private static List<String> cells(String line, char separator) {
         List<String> cells = new ArrayList<>();
         for (String cell : line.split(String.valueOf(separator), -1)) { // no separator has a meaning in a pattern
-            String name = cell.replace('\u00a0', ' ').strip();
-            boolean isQuoted = name.length() > 1 && name.startsWith("\"") && name.endsWith("\"");
-            cells.add((isQuoted ? name.substring(1, name.length() - 1).strip() : name).toLowerCase(Locale.ROOT));
+            cells.add(name(cell));
         }
         return cells;
+    }
+
+    /** The first cell of a joined file may begin with a byte-order mark. */
+    private static String name(String cell) {
+        String name = cell.replace('\u00a0', ' ').replace('\ufeff', ' ').strip();
+        boolean isQuoted = name.length() > 1 && name.startsWith("\"") && name.endsWith("\"");
+        return (isQuoted ? name.substring(1, name.length() - 1).strip() : name).toLowerCase(Locale.ROOT);
     }
 }
