@@ -244,7 +244,7 @@ final class Node {
         watchRebalanceSettings(background);
         watchSymptoms(telemetry);
         if (directory.hadFullDisk()) {
-            log.info("the last process failed with a full disk: requests also read hints until these are delivered");
+            log.info("the last process failed with a full disk");
             directory.forgetFullDisk(); // before the shards write, which may fail again
         }
         kernel.start(directory.ring());

@@ -59,10 +59,11 @@ public final class DataDirectory implements AutoCloseable {
     private static final String FIRST_START = "first-start";
 
     /**
-     * Files that a new directory may contain: those of an interrupted first start, the reserve of a node whose
-     * directory was replaced while it ran, and lost+found of ext4.
+     * Files that a new directory may contain: those of an interrupted first start, those that a node writes
+     * after its directory was replaced while it ran, and lost+found of ext4.
      */
-    private static final Set<String> HARMLESS = Set.of("lock", FIRST_START, "store.new", "reserve", "lost+found");
+    private static final Set<String> HARMLESS =
+            Set.of("lock", FIRST_START, "store.new", "reserve", "full", "lost+found");
 
     /** Files that only a node creates: a directory with one of them belongs to a node. */
     private static final Set<String> OWN_FILES = Set.of("db", "ring", "ring.previous", "boots", "synced", "manifest");

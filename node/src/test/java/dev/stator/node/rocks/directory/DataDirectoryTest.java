@@ -127,6 +127,7 @@ class DataDirectoryTest {
         Files.createDirectory(path.resolve("lost+found"));
         Files.writeString(path.resolve("store.new"), "half");
         Files.createFile(path.resolve("lock"));
+        Files.createFile(path.resolve("full"));
 
         try (DataDirectory directory = DataDirectory.open(path, OURS)) {
             assertThat(directory.settings()).isEqualTo(OURS);
