@@ -31,7 +31,11 @@ abstract class OpenEngine {
         directory = DataDirectory.open(path, TestRecords.SETTINGS);
         engine = RocksEngine.open(directory, options(), exits::add);
         shard = new TestShard(engine);
+        opened();
     }
+
+    /** Runs after each start of the engine. */
+    void opened() {}
 
     RocksOptions options() {
         return TestRecords.OPTIONS;

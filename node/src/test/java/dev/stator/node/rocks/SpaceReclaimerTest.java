@@ -1,6 +1,7 @@
 package dev.stator.node.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.stator.node.port.Change;
 import dev.stator.node.port.NoTelemetry;
@@ -52,6 +53,12 @@ class SpaceReclaimerTest extends OpenEngine {
         return new RocksOptions(MIB, MIB, MIB, 3, 2, 1, 100, MIB, Duration.ZERO, 1);
     }
 
+    /** Stops the background turns. On a slow machine, one would compact or save the counts amid a test's deletes. */
+    @Override
+    void opened() {
+        assertThatCode(engine.space()::close).doesNotThrowAnyException();
+    }
+
     @ParameterizedTest
     @ValueSource(doubles = {0.01, FILLING, FULL})
     void deletedValuesAndHintsMakeRoomAtAnyFill(double usedShare) {
@@ -66,11 +73,9 @@ class SpaceReclaimerTest extends OpenEngine {
     }
 
     @Test
-    void deletesAreRememberedOverARestart() throws IOException, InterruptedException {
-        stopBackgroundTurns();
+    void deletesAreRememberedOverARestart() throws IOException {
         deleteAll();
         reopen();
-        stopBackgroundTurns();
 
         engine.disk(TestRecords.disk(FILLING));
 
@@ -184,11 +189,6 @@ class SpaceReclaimerTest extends OpenEngine {
         }
         TestRecords.collectBlobs(engine);
         return compactions;
-    }
-
-    /** A turn would save the counts half way, and the last MiB of changes is not saved. */
-    private void stopBackgroundTurns() throws InterruptedException {
-        engine.space().close();
     }
 
     private void deleteAll() {
