@@ -53,9 +53,18 @@ class IgnoredInputTest {
     }
 
     @Test
+    void secondHeaderOfAnotherShapeIsNamed() {
+        Called.withInput("key,value\na,1\nValue,Key\n2,b\n", store.called("import", "-"))
+                .warns("a second header has the columns in the other order");
+        assertThat(Called.withInput("key,value\na,1\nkey;value\n", store.called("import", "-"))
+                        .err())
+                .contains("line 3: it is a second header, with another separator");
+    }
+
+    @Test
     void secondHeaderOfJoinedTablesIsNamed() {
-        for (String header :
-                List.of("key,value", "Key,VALUE", "key\u00a0,value", "\ufeffkey,value", "\ufeff\"key\",\"value\"")) {
+        for (String header : List.of(
+                "key,value", "Key,VALUE", "key\u00a0,value\u202f", "\ufeffkey,value", "\ufeff\"key\",\"value\"")) {
             Called.withInput("key,value\na,1\n" + header + "\nb,2\n", store.called("import", "-"))
                     .warns("a row repeats the header");
         }

@@ -21,6 +21,7 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
     static final TableHeader NONE = new TableHeader(0, '\t', 2, 0, 1, false);
 
     private static final char[] SEPARATORS = {',', ';', '\t'};
+    private static final List<String> NAMES = List.of("key", "value");
 
     /** How many lines may stand above a header, such as a title. */
     static final int LINES_ABOVE_MAX = 20;
@@ -42,12 +43,27 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
         return name(cells.get(key)).equals("key") && name(cells.get(value)).equals("value");
     }
 
+    /** Returns whether a row has the names of the columns in the other order. */
+    boolean isReversedBy(List<String> cells) {
+        return name(cells.get(key)).equals("value") && name(cells.get(value)).equals("key");
+    }
+
+    /** Returns whether a line names both columns, with any separator. */
+    static boolean isHeader(String line) {
+        for (char separator : SEPARATORS) {
+            if (cells(line, separator).containsAll(NAMES)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Finds the header in the first lines of a file. */
     static Optional<TableHeader> in(List<String> lines) {
         for (int i = 0; i < lines.size() && i <= LINES_ABOVE_MAX; i++) {
             for (char separator : SEPARATORS) {
                 List<String> names = cells(lines.get(i), separator);
-                if (names.contains("key") && names.contains("value")) {
+                if (names.containsAll(NAMES)) {
                     requireNoOther(names, i + 1);
                     requireTitles(lines.subList(0, i), separator, i + 1);
                     boolean isSpaced = lines.get(i).contains(separator + " ");
@@ -93,9 +109,12 @@ record TableHeader(int number, char separator, int columns, int key, int value, 
         return cells;
     }
 
-    /** The first cell of a joined file may begin with a byte-order mark. */
+    /** Takes no-break spaces as spaces, and so the byte-order mark with which a joined file may begin. */
     private static String name(String cell) {
-        String name = cell.replace('\u00a0', ' ').replace('\ufeff', ' ').strip();
+        String name = cell.replace('\u00a0', ' ')
+                .replace('\u202f', ' ')
+                .replace('\ufeff', ' ')
+                .strip();
         boolean isQuoted = name.length() > 1 && name.startsWith("\"") && name.endsWith("\"");
         return (isQuoted ? name.substring(1, name.length() - 1).strip() : name).toLowerCase(Locale.ROOT);
     }

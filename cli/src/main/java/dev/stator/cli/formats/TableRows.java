@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  * that cannot be read ends with its first line, however many lines its quotes seem to take.
  */
 final class TableRows implements Lines {
+    private static final String ONE_BY_ONE = "; import the joined files one by one";
     private static final int CELL_CHARS_MAX = 16 << 20; // the largest value of a store
     private static final String LETTERS = "\\tnrbfv0";
     private static final String MEANINGS = "\\\t\n\r\b\f\u000b\0";
@@ -149,12 +150,18 @@ final class TableRows implements Lines {
             }
         }
         if (cells.size() <= Math.max(header.key(), header.value())) {
+            if (header.isNamed() && TableHeader.isHeader(row)) {
+                throw new IllegalArgumentException("it is a second header, with another separator" + ONE_BY_ONE);
+            }
             String missing = header.value() < header.key() ? "key" : "value";
             throw new IllegalArgumentException(
                     "it has no " + (header.isNamed() ? missing : "tab between key and value"));
         }
         if (header.isNamed() && header.isRepeatedBy(cells)) {
             warnings.add("a row repeats the header, as in joined files, and is taken as a key and a value");
+        } else if (header.isNamed() && header.isReversedBy(cells)) {
+            warnings.add("a second header has the columns in the other order, so the rows below it are taken with key"
+                    + " and value exchanged" + ONE_BY_ONE);
         }
         Key key = Key.of(meaning(cells.get(header.key()), row));
         byte[] value = Utf8.bytes("the value", meaning(cells.get(header.value()), row));
