@@ -173,6 +173,32 @@ class DiskStoriesTest {
     }
 
     @Test
+    void putIsRefusedIfAllOwnersAreFullAndTheFallbacksHaveReachedTheirHintLimit() {
+        Story five = withFallbacksAtTheirHintLimit();
+
+        for (String name : List.of("A", "D")) {
+            assertThat(((WriteOutcome.Rejected) five.node(name).write(put("v"))).why())
+                    .isEqualTo(Why.DISK_FULL);
+        }
+    }
+
+    @Test
+    void putIsUnknownIfOneOwnerStoresItAndTheFallbacksHaveReachedTheirHintLimit() {
+        Story five = withFallbacksAtTheirHintLimit();
+        five.disk(DiskState.OK, "A");
+
+        assertThat(five.node("A").write(put("v"))).isInstanceOf(WriteOutcome.Indeterminate.class);
+        assertThat(five.node("A").stored().isAbsent()).isFalse();
+    }
+
+    private static Story withFallbacksAtTheirHintLimit() {
+        Story five = Story.of(3, 2, 2, "A", "B", "C", "D", "E");
+        five.disk(DiskState.FULL, "A", "B", "C");
+        five.node("A").written(put("x".repeat(1 << 20)));
+        return five;
+    }
+
+    @Test
     void unreachableNodesDoNotCountAsFull() {
         Story three = Story.of(3, 2, 2, "A", "B", "C");
         three.disk(DiskState.FULL, "A");

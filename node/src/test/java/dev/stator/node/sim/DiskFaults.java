@@ -82,7 +82,7 @@ final class DiskFaults {
         cluster.nodes().forEach(node -> node.fillDisk(chance.happens(0.8) ? 0.93 : 0.3));
     }
 
-    /** One of the first two disks becomes full, or gets space again. So each key keeps an owner with space. */
+    /** One of the first two disks becomes full, or gets space again. At N=3, each key keeps an owner with space. */
     static void fillOrFree(SimCluster cluster, Chance chance) {
         cluster.nodes().get(chance.below(2) % cluster.nodes().size()).fillDisk(chance.happens(0.5) ? 0.96 : 0.3);
     }
