@@ -5,6 +5,7 @@ bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 packages=$root/e2e/src/test/java/dev/stator/e2e
 more_jars=()     # are copied beside the classes
 more_classpath=  # is needed only to compile
+for_java_17=()   # are the sources whose classes also run in Cassandra's JVM
 trap 'rm -rf "${draft:-}"' EXIT
 
 # compile NAME SOURCES... sets "built" to a directory with the classes and their jars. Each version of the sources and
@@ -24,7 +25,8 @@ compile() {
   draft=$(mktemp -d "$built.XXXXXX")
   cp "$root"/cli/target/lib/{stator-client,stator-ring,netty,jackson,HdrHistogram,picocli,jspecify,slf4j}-*.jar \
     "${more_jars[@]}" "$draft"
-  find "$@" -name '*.java' ! -name '*Test.java' ! -name '*IT.java' \
-    -exec "${bin}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$draft/*$more_classpath" -d "$draft" {} +
+  local javac=("${bin}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$draft:$draft/*$more_classpath" -d "$draft")
+  find "$@" -name '*.java' ! -name '*Test.java' ! -name '*IT.java' -exec "${javac[@]}" {} +
+  [ ${#for_java_17[@]} -eq 0 ] || "${javac[@]}" --release 17 "${for_java_17[@]}"
   mv -T "$draft" "$built" 2>/dev/null || rm -rf "$draft" # another run was first
 }

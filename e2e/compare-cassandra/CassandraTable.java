@@ -14,7 +14,7 @@ import org.apache.cassandra.io.sstable.CQLSSTableWriter;
 
 /**
  * Writes a data set as one SSTable, which is what a full compaction leaves. It runs in a JVM of its own with the jars
- * of the server. Its arguments are a directory, the count of keys and the size of a value.
+ * of the server, and so on Java 17. Its arguments are a directory, the count of keys and the size of a value.
  */
 final class CassandraTable {
     private record Row(DecoratedKey key, long number) {}
