@@ -10,6 +10,7 @@ import dev.stator.ring.PreferenceList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -62,29 +63,27 @@ record WriteHolders(CoordinatorSettings settings) {
         if (usable >= required) {
             return null;
         }
-        boolean isForDisks =
-                usable(route, write.key(), view::isUsableForDeletes) >= required && !haveSpace(route, write.key());
+        boolean isForDisks = usable(route, write.key(), view::isUsableForDeletes) >= required
+                && !haveSpace(route, write.key(), Set.of());
         return new WriteOutcome.Rejected(
                 isForDisks ? WriteOutcome.Why.DISK_FULL : WriteOutcome.Why.TOO_FEW_STORES, usable, required);
     }
 
     /**
-     * The outcome of a put that all nodes asked have refused for their full disks. Clients do not retry that, so it
-     * does not count if W nodes have space, and some of them could not be asked.
+     * The outcome of a put that all nodes that answered have refused for their full disks. Clients do not retry that,
+     * so it does not count if W other nodes have space. It does not matter whether these are in reach by now.
+     *
+     * @param withoutRoom the nodes that have answered that they cannot store the put
      */
-    WriteOutcome.Rejected afterFullDisks(Route route, Key key, WriteOutcome.Rejected refusal) {
-        ClusterView view = route.view();
-        int required = settings.writeQuorum();
-        int inReach = usable(route, key, diskId -> view.isReachable(diskId) && view.isUsable(diskId));
-        return inReach < required && haveSpace(route, key)
-                ? new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, inReach, required)
-                : refusal;
+    WriteOutcome.Rejected afterFullDisks(Route route, Key key, Set<DiskId> withoutRoom, WriteOutcome.Rejected refusal) {
+        return haveSpace(route, key, withoutRoom) ? tooFewAnswered(route, key, route.view()::isUsable) : refusal;
     }
 
     /** Do W nodes that may hold a copy have free disk space, whether they are in reach or not? */
-    private boolean haveSpace(Route route, Key key) {
+    private boolean haveSpace(Route route, Key key, Set<DiskId> except) {
         ClusterView view = route.view().withAllInReach();
-        return usable(new Route(view, route.placement()), key, view::isUsable) >= settings.writeQuorum();
+        Predicate<DiskId> hasSpace = diskId -> view.isUsable(diskId) && !except.contains(diskId);
+        return usable(new Route(view, route.placement()), key, hasSpace) >= settings.writeQuorum();
     }
 
     /** How many nodes must hold a write: W, or fewer while removed owners are replaced. */
@@ -95,8 +94,12 @@ record WriteHolders(CoordinatorSettings settings) {
 
     /** The refusal of a write whose questions too few nodes have answered, even if W seem to be in reach. */
     WriteOutcome.Rejected tooFewAnswered(Route route, Key key) {
+        return tooFewAnswered(route, key, _ -> true);
+    }
+
+    private WriteOutcome.Rejected tooFewAnswered(Route route, Key key, Predicate<DiskId> counts) {
         int required = settings.writeQuorum();
-        int inReach = usable(route, key, route.view()::isReachable);
+        int inReach = usable(route, key, counts.and(route.view()::isReachable));
         return new WriteOutcome.Rejected(WriteOutcome.Why.TOO_FEW_STORES, Math.min(inReach, required - 1), required);
     }
 

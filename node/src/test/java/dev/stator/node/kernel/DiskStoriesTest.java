@@ -250,6 +250,21 @@ class DiskStoriesTest {
     }
 
     @Test
+    void putIsWorthARetryIfTheOwnerWithRoomComesIntoReachWhileTheFullOnesAreAsked() {
+        Story three = Story.of(3, 1, 1, "A", "B", "C");
+        three.disk(DiskState.FULL, "A", "B");
+        three.node("A").isDisconnectedFrom("C");
+        three.hold("A", "B");
+        List<WriteOutcome> outcomes = three.node("A").start(put("v"));
+
+        three.node("A").reaches("C");
+        three.release();
+        three.run();
+
+        assertThat(outcomes).containsExactly(new WriteOutcome.Rejected(Why.TOO_FEW_STORES, 0, 1));
+    }
+
+    @Test
     void strictQuorumCountsTheRoomOfOwnersAlone() {
         Story strict = Story.of(StoreSettings.QuorumMode.STRICT, 3, 2, 2, "A", "B", "C", "D", "E");
         strict.disk(DiskState.FULL, "B", "C");
