@@ -57,6 +57,7 @@ final class ForwardDecision {
     private final Set<Target> asked = new HashSet<>(2); // without an answer yet
     private final Set<Target> silent = new HashSet<>(0); // those of them that no longer delay others
     private final Set<Target> askedAgain = new HashSet<>(0); // the reluctant ones that have had their last turn
+    private final Set<DiskId> withoutRoom = new HashSet<>(0);
     private @Nullable Supplier<List<Target>> further;
     private boolean isAnyFull;
     private boolean isAnyBusy;
@@ -104,6 +105,11 @@ final class ForwardDecision {
         return refusal == null && isIdle() ? next() : endIfNoneIsLeft(); // that node has done nothing
     }
 
+    /** The nodes that have declined for their disks, or with NOT_READY, as a fallback at its limit of hints does. */
+    Set<DiskId> withoutRoom() {
+        return Set.copyOf(withoutRoom);
+    }
+
     /** The nodes that were asked have been silent for too long. */
     Step afterSilence() {
         if (secondSent) {
@@ -137,6 +143,9 @@ final class ForwardDecision {
     }
 
     private void recordReluctance(Target target, Reply.Reason reason) {
+        if (reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.NOT_READY) {
+            withoutRoom.add(target.diskId());
+        }
         isAnyFull |= reason == Reply.Reason.DISK_FULL;
         isAnyBusy |= reason == Reply.Reason.BUSY;
         boolean isReluctant =

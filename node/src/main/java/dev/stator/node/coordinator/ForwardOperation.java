@@ -14,10 +14,8 @@ import dev.stator.ring.DiskId;
 import dev.stator.ring.Placement;
 import dev.stator.ring.PreferenceList;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -53,7 +51,6 @@ final class ForwardOperation {
     private final Consumer<WriteOutcome> then;
     private final ForwardDecision decision;
     private final List<ForwardCall> calls = new ArrayList<>(2);
-    private final Set<DiskId> withoutRoom = new HashSet<>(0); // by their own answers
     private Clock.Ticks silentAt; // of the latest first attempt
     private Optional<DiskId> awaited = Optional.empty(); // its node, if that was in reach
     private Timers.Timer timer = Timers.Timer.NONE;
@@ -163,7 +160,6 @@ final class ForwardOperation {
 
     /** This node is an owner and has answered NOT_ME. */
     private void startAfter(Reply.Reason reason) {
-        recordLackOfRoom(context.self(), reason);
         take(decision.firstAfter(new Target(context.self(), false), reason));
     }
 
@@ -210,17 +206,7 @@ final class ForwardOperation {
         }
         haveRingsDiffered |= reply instanceof Reply.NotMe notMe
                 && (notMe.reason() == Reply.Reason.NOT_OWNER || notMe.reason() == Reply.Reason.BEHIND);
-        if (reply instanceof Reply.NotMe notMe) {
-            recordLackOfRoom(step.to().diskId(), notMe.reason());
-        }
         take(decision.after(step.to(), reply));
-    }
-
-    /** A fallback node that has reached its limit of hints answers NOT_READY. */
-    private void recordLackOfRoom(DiskId node, Reply.Reason reason) {
-        if (reason == Reply.Reason.DISK_FULL || reason == Reply.Reason.NOT_READY) {
-            withoutRoom.add(node);
-        }
     }
 
     private void silent() {
@@ -263,7 +249,8 @@ final class ForwardOperation {
             if (haveRingsDiffered && isWithoutCoordinator(outcome) && remaining() > AGAIN_MILLIS) {
                 context.timers.after(AGAIN_MILLIS, () -> begin(context, write, client, deadline, then));
             } else if (outcome instanceof WriteOutcome.Rejected full && full.why() == WriteOutcome.Why.DISK_FULL) {
-                then.accept(context.holders.afterFullDisks(context.route(write.key()), write.key(), withoutRoom, full));
+                Route route = context.route(write.key());
+                then.accept(context.holders.afterFullDisks(route, write.key(), decision.withoutRoom(), full));
             } else {
                 then.accept(outcome);
             }
