@@ -5,6 +5,7 @@ import static dev.stator.node.sim.Scheduler.SECONDS;
 
 import dev.stator.node.message.ReadOutcome;
 import dev.stator.node.message.WriteOutcome;
+import dev.stator.node.port.Table;
 import dev.stator.node.version.DottedSet;
 import dev.stator.ring.Key;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ import java.util.Map;
  *   <li>Under all faults, a put, patch or delete without a context knows each earlier write that W owners have
  *       acknowledged. {@link Questions#excuse} has the one exception.
  *   <li>While full disks are the only fault, it also knows the writes that hints have acknowledged. So do a read,
- *       where R+W>N, and a delete that finds nothing to delete.
+ *       where R+W>N, and a delete that finds nothing to delete. A write that fails on a full disk restarts its node, so
+ *       the same exception applies to what a restarting owner has stored.
  * </ol>
  */
 final class HiddenWrites implements Checker {
@@ -76,7 +78,8 @@ final class HiddenWrites implements Checker {
         }
         Operation first = write.tries().get(0);
         if (write.tries().stream().allMatch(this::hasTimeForHints)) {
-            checkHinted(first, known, "a plain write replaces writes for full owners");
+            DottedSet excused = questions.excuse(coordinator, write) ? ofRestartedOwners(first) : DottedSet.EMPTY;
+            checkHinted(first, known.union(excused), "a plain write replaces writes for full owners");
         }
         DottedSet withPurged = known.union(purges.purged(first.key()));
         for (Acknowledged one : of(first.key(), byOwners)) {
@@ -92,6 +95,15 @@ final class HiddenWrites implements Checker {
                 return;
             }
         }
+    }
+
+    /** Returns the dots on the disks of those owners that were down at some time during the operation. */
+    private DottedSet ofRestartedOwners(Operation operation) {
+        return cluster.owners(operation.key()).stream()
+                .filter(owner -> !owner.isUpSince(cluster.now() - operation.begun()))
+                .map(owner -> owner.disk().acknowledged(Table.RECORDS, operation.key()))
+                .map(record -> record.state().known())
+                .reduce(DottedSet.EMPTY, DottedSet::union);
     }
 
     /** A Buffered store may have lost the write with power, or a copied disk may have acknowledged it. */
