@@ -77,7 +77,7 @@ final class HiddenWrites implements Checker {
             return;
         }
         Operation first = write.tries().get(0);
-        if (write.tries().stream().allMatch(this::hasTimeForHints)) {
+        if (!of(first.key(), byHints).isEmpty() && write.tries().stream().allMatch(this::hasTimeForHints)) {
             DottedSet excused = questions.excuse(coordinator, write) ? ofRestartedOwners(first) : DottedSet.EMPTY;
             checkHinted(first, known.union(excused), "a plain write replaces writes for full owners");
         }
