@@ -20,9 +20,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -58,10 +62,16 @@ class ThousandPodsIT {
     private static final Duration REACTION_MAX = Duration.ofSeconds(10);
     private static final int PASSES = 8;
 
+    /**
+     * @param time from a change of the small store until its status follows
+     * @param meanRead of the test's own reads meanwhile, which tell a slow API server from a slow operator
+     */
+    private record Reaction(Duration time, Duration meanRead) {}
+
     private final Random random = new Random(1);
     private final ScheduledExecutorService background = Executors.newScheduledThreadPool(3);
     private final List<Future<?>> repeated = new ArrayList<>();
-    private final AtomicLong slowestReactionNanos = new AtomicLong();
+    private final List<Reaction> reactions = new CopyOnWriteArrayList<>();
     private final AtomicLong workingSetBytesMax = new AtomicLong();
     private final List<AutoCloseable> opened = new ArrayList<>();
 
@@ -118,13 +128,19 @@ class ThousandPodsIT {
         repeated.forEach(task -> task.cancel(false));
         killOperator(store);
 
+        Reaction slowest = Collections.max(reactions, Comparator.comparing(Reaction::time));
         System.out.printf(
-                "measured: %d evictions, the small store reacted within %.1f s, the operator used up to %d MiB%n",
-                evictions.evictions(), slowestReactionNanos.get() / 1e9, workingSetBytesMax.get() >> 20);
+                "measured: %d evictions, the operator used up to %d MiB%n",
+                evictions.evictions(), workingSetBytesMax.get() >> 20);
+        System.out.printf(
+                "measured: the small store reacted within %d ms, while a read of the API server took %d ms%n",
+                slowest.time().toMillis(), slowest.meanRead().toMillis());
         System.out.println("measured: the longest lags of the budget in seconds are " + evictions.lags());
         assertThat(evictions.violations()).isEmpty();
         assertThat(evictions.evictions()).isGreaterThan(size);
-        assertThat(Duration.ofNanos(slowestReactionNanos.get())).isLessThan(REACTION_MAX);
+        assertThat(slowest.time())
+                .as("the slowest reaction, during which the API server took %s for a read", slowest.meanRead())
+                .isLessThan(REACTION_MAX);
         assertThat(store.is("SizeSupported")).isEqualTo(size + size / 10 <= 1_000);
         assertLinear(costs.get(0), costs.getLast(), ABOVE_LINEAR * size / SIZES.get(0));
     }
@@ -193,15 +209,22 @@ class ThousandPodsIT {
             long generation = small.patch(PatchContext.of(PatchType.JSON_MERGE), change)
                     .getMetadata()
                     .getGeneration();
-            long begun = System.nanoTime();
-            Eventually.inKubernetes("a new status of the small store")
-                    .until(() -> small.get()
-                                    .<Number>get("status", "observedGeneration")
-                                    .longValue()
-                            >= generation);
-            slowestReactionNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
+            reactions.add(awaitStatus(small, generation));
             workingSetBytesMax.accumulateAndGet(OperatorCost.workingSetBytes(installed), Math::max);
         });
+    }
+
+    private static Reaction awaitStatus(Resource<GenericKubernetesResource> store, long generation) {
+        LongSummaryStatistics readNanos = new LongSummaryStatistics();
+        long begun = System.nanoTime();
+        Eventually.inKubernetes("a new status of the small store").until(() -> {
+            long asked = System.nanoTime();
+            Number observed = store.get().get("status", "observedGeneration");
+            readNanos.accept(System.nanoTime() - asked);
+            return observed.longValue() >= generation;
+        });
+        return new Reaction(
+                Duration.ofNanos(System.nanoTime() - begun), Duration.ofNanos((long) readNanos.getAverage()));
     }
 
     /** From now on some pod is always down, and others are evicted at random if the budget allows it. */
