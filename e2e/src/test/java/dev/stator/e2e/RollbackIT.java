@@ -54,7 +54,12 @@ class RollbackIT {
             FileTrees.copy(disk, newer);
 
             replace(disk, older);
+            int logged = cluster.logOf(back).length();
             Shell.Result start = cluster.inProcess("start", back.name());
+            if (start.exit() == 0) { // on a busy machine, no peer may answer before the node serves alone
+                awaitRestartInQuarantine(cluster, logged);
+                start = cluster.inProcess("start", back.name());
+            }
 
             assertThat(start.exit()).isNotZero();
             assertThat(start.err()).contains("in doubt").contains("docs/OPERATIONS.md");
@@ -78,6 +83,12 @@ class RollbackIT {
             cluster.start(BACK);
             assertThat(cluster.isReady(BACK)).isTrue();
             cluster.awaitFullReplication();
+            assertAll(user, "third");
+
+            cluster.stop(BACK);
+            replace(disk, older);
+            startWhileNoPeerAnswers(cluster);
+            assertIsQuarantined(cluster);
             assertAll(user, "third");
 
             cluster.stop(BACK);
@@ -180,6 +191,40 @@ class RollbackIT {
                 assertAll(again.blocking(), "again");
             }
         }
+    }
+
+    /** The node becomes ready alone, returns no old value, and is quarantined when its peers answer again. */
+    private static void startWhileNoPeerAnswers(Cluster cluster) throws Exception {
+        int logged = cluster.logOf(cluster.node(BACK)).length();
+        signalPeers(cluster, "STOP");
+        try (StatorClient alone = cluster.clientOf(cluster.node(BACK))) {
+            cluster.start(BACK);
+            assertThat(alone.blocking().get(key(0))).isInstanceOf(ReadResult.Failed.class);
+        } finally {
+            signalPeers(cluster, "CONT");
+        }
+        awaitRestartInQuarantine(cluster, logged);
+    }
+
+    private static void signalPeers(Cluster cluster, String signal) {
+        for (int node = 0; node < cluster.nodes().size(); node++) {
+            if (node != BACK) {
+                cluster.signal(node, signal);
+            }
+        }
+    }
+
+    /**
+     * Waits until a node that has served alone detects the rollback and restarts (PROTOCOL rule 20).
+     *
+     * @param logged the length of the node's log before its start
+     */
+    private static void awaitRestartInQuarantine(Cluster cluster, int logged) {
+        Cluster.Node node = cluster.node(BACK);
+        Eventually.await("the restart of the node in quarantine")
+                .untilAsserted(() -> assertThat(cluster.logOf(node).substring(logged))
+                        .containsSubsequence("detected a disk rollback after it served requests", "node started"));
+        Eventually.await("the quarantine").until(() -> cluster.statusOf(BACK).has("inDoubt"));
     }
 
     private static String advice(Cluster cluster, int node) throws IOException {
